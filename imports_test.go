@@ -44,7 +44,14 @@ var listPackages = sync.OnceValues(func() (map[string][]listedPackage, error) {
 	all := map[string][]listedPackage{}
 	for _, system := range platforms {
 		goos, goarch, _ := strings.Cut(system, "/")
-		cmd := exec.Command("go", "list", "-e", "-deps", "-json=ImportPath,Dir,Standard,GoFiles,CgoFiles,Imports,TestImports,XTestImports,Deps", "./...")
+		cmd := exec.Command(
+			"go",
+			"list",
+			"-e",
+			"-deps",
+			"-json=ImportPath,Dir,Standard,GoFiles,CgoFiles,Imports,TestImports,XTestImports,Deps",
+			"./...",
+		)
 		cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=1", "GOPROXY=off")
 		var stderr bytes.Buffer
 		cmd.Stderr = &stderr
@@ -101,7 +108,11 @@ func isUnderAny(path string, folders ...string) bool {
 }
 
 var domainPackages = []string{
-	"shared/domain/meeting", "shared/domain/attendance", "shared/domain/floor", "shared/domain/seating", "shared/domain/secretariat", "shared/domain/official", "shared/domain/search", "shared/domain/ink", "shared/domain/reanchor", "shared/domain/notes", "shared/domain/poll", "shared/protocol", "client/replica", "shared/domain/roster", "shared/domain/org", "shared/domain/task", "shared/text", "shared/datefmt", "shared/domain/workday", "shared/domain/security",
+	"shared/domain/meeting", "shared/domain/attendance", "shared/domain/floor", "shared/domain/seating",
+	"shared/domain/secretariat", "shared/domain/official", "shared/domain/search", "shared/domain/ink",
+	"shared/domain/reanchor", "shared/domain/notes", "shared/domain/poll", "shared/protocol", "client/replica",
+	"shared/domain/roster", "shared/domain/org", "shared/domain/task", "shared/text", "shared/datefmt",
+	"shared/domain/workday", "shared/domain/security",
 	"client/internal/feature/reader/reflow",
 }
 
@@ -230,15 +241,27 @@ func TestClientServerAndSharedAreIndependent(t *testing.T) {
 		forbidden []string
 	}{
 		{[]string{"shared"}, []string{module + "server", module + "client", "fyne.io"}},
-		{[]string{"client"}, []string{module + "server", "modernc.org", "github.com/klippa-app/go-pdfium", "github.com/tetratelabs/wazero"}},
+		{
+			[]string{"client"},
+			[]string{module + "server", "modernc.org", "github.com/klippa-app/go-pdfium", "github.com/tetratelabs/wazero"},
+		},
 		{[]string{"server"}, []string{module + "client", "fyne.io"}},
-		{append(slices.Collect(maps.Keys(featureImports)), "client/internal/core/session", "client/internal/core/cache"), []string{"fyne.io", module + "client/internal/ui"}},
+		{
+			append(slices.Collect(maps.Keys(featureImports)), "client/internal/core/session", "client/internal/core/cache"),
+			[]string{"fyne.io", module + "client/internal/ui"},
+		},
 		// The parts of the HTTP server share code only through httpx, except that the API uses the WebSocket hub.
-		{[]string{"server/internal/web/httpx", "server/internal/web/ws"}, withModulePrefix([]string{"server/internal/web/api", "server/internal/web/pages"})},
+		{
+			[]string{"server/internal/web/httpx", "server/internal/web/ws"},
+			withModulePrefix([]string{"server/internal/web/api", "server/internal/web/pages"}),
+		},
 		{[]string{"server/internal/web/pages"}, withModulePrefix([]string{"server/internal/web/api", "server/internal/web/ws"})},
 		{[]string{"server/internal/web/api"}, []string{module + "server/internal/web/pages"}},
 		// The ledger must be independent of the code that it checks.
-		{[]string{"client/tools/chaos/ledger"}, []string{module + "server", module + "shared", module + "assets", module + "client/internal"}},
+		{
+			[]string{"client/tools/chaos/ledger"},
+			[]string{module + "server", module + "shared", module + "assets", module + "client/internal"},
+		},
 		{[]string{"assets"}, []string{module + "server", module + "client", module + "shared", "net"}},
 	} {
 		forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
@@ -254,26 +277,44 @@ func TestClientServerAndSharedAreIndependent(t *testing.T) {
 // featureImports maps each of the client's feature packages to the others that it may import. Add a new feature as a
 // new package here.
 var featureImports = map[string][]string{
-	"client/internal/core/device":                   nil,
-	"client/internal/feature/meeting/agenda":        {"client/internal/core/device"},
-	"client/internal/feature/reader":                {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/reader/annotations":    {"client/internal/core/device", "client/internal/feature/meeting/agenda", "client/internal/feature/reader"},
-	"client/internal/feature/sitting/votes":         {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/home/drafts":           {"client/internal/core/device"},
-	"client/internal/feature/meeting/exports":       {"client/internal/core/device"},
-	"client/internal/feature/official/signing":      {"client/internal/core/device"},
-	"client/internal/feature/office/tasks":          {"client/internal/core/device", "client/internal/feature/admin"},
-	"client/internal/feature/office/library":        {"client/internal/core/device", "client/internal/feature/meeting/agenda", "client/internal/feature/admin"},
-	"client/internal/feature/sitting/rollcall":      {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/requests":      {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/conclusions":   {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/minutes":       {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/speakers":      {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/chair":         {"client/internal/core/device", "client/internal/feature/meeting/agenda", "client/internal/feature/reader/annotations", "client/internal/feature/sitting/votes", "client/internal/feature/sitting/rollcall"},
+	"client/internal/core/device":            nil,
+	"client/internal/feature/meeting/agenda": {"client/internal/core/device"},
+	"client/internal/feature/reader":         {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/reader/annotations": {
+		"client/internal/core/device",
+		"client/internal/feature/meeting/agenda",
+		"client/internal/feature/reader",
+	},
+	"client/internal/feature/sitting/votes":    {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/home/drafts":      {"client/internal/core/device"},
+	"client/internal/feature/meeting/exports":  {"client/internal/core/device"},
+	"client/internal/feature/official/signing": {"client/internal/core/device"},
+	"client/internal/feature/office/tasks":     {"client/internal/core/device", "client/internal/feature/admin"},
+	"client/internal/feature/office/library": {
+		"client/internal/core/device",
+		"client/internal/feature/meeting/agenda",
+		"client/internal/feature/admin",
+	},
+	"client/internal/feature/sitting/rollcall":    {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/requests":    {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/conclusions": {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/minutes":     {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/speakers":    {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+	"client/internal/feature/sitting/chair": {
+		"client/internal/core/device",
+		"client/internal/feature/meeting/agenda",
+		"client/internal/feature/reader/annotations",
+		"client/internal/feature/sitting/votes",
+		"client/internal/feature/sitting/rollcall",
+	},
 	"client/internal/feature/admin":                 {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
 	"client/internal/feature/official/officialdocs": {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
 
-	"client/internal/feature/office/consultations": {"client/internal/core/device", "client/internal/feature/meeting/agenda", "client/internal/feature/admin"},
+	"client/internal/feature/office/consultations": {
+		"client/internal/core/device",
+		"client/internal/feature/meeting/agenda",
+		"client/internal/feature/admin",
+	},
 
 	"client/internal/feature/home/inbox": {"client/internal/feature"},
 	"client/internal/controller":         {"client/internal"},
@@ -294,10 +335,24 @@ func TestFeatureImportsAreAllowed(t *testing.T) {
 // A browser downloads the whole client on its first visit, so code that cannot run there must stay out.
 func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 	forbidden := []string{
-		"github.com/alecthomas/kong", "github.com/grandcat/zeroconf", "github.com/miekg/dns", "github.com/gorilla/websocket",
-		"golang.org/x/net/ipv4", "golang.org/x/net/ipv6", "github.com/prometheus", "codeberg.org/go-pdf/fpdf", "github.com/pdfcpu/pdfcpu",
-		"github.com/ebitengine/purego", "software.sslmate.com/src/go-pkcs12",
-		module + "server/typeset", module + "server/internal/app/demodata", "os/exec", "go/doc", "net/http/pprof", "net/http/httptest", "testing",
+		"github.com/alecthomas/kong",
+		"github.com/grandcat/zeroconf",
+		"github.com/miekg/dns",
+		"github.com/gorilla/websocket",
+		"golang.org/x/net/ipv4",
+		"golang.org/x/net/ipv6",
+		"github.com/prometheus",
+		"codeberg.org/go-pdf/fpdf",
+		"github.com/pdfcpu/pdfcpu",
+		"github.com/ebitengine/purego",
+		"software.sslmate.com/src/go-pkcs12",
+		module + "server/typeset",
+		module + "server/internal/app/demodata",
+		"os/exec",
+		"go/doc",
+		"net/http/pprof",
+		"net/http/httptest",
+		"testing",
 	}
 	seen := false
 	natively := map[string]bool{}
@@ -353,13 +408,19 @@ func TestClientTestsImportOnlyServertest(t *testing.T) {
 // Each replaceable library is imported by only one package.
 func TestLibrariesHaveOneImporter(t *testing.T) {
 	importers := map[string][]string{
-		"modernc.org":                      {"server/internal/store/sqlite"},
-		"database/sql":                     {"server/internal/store/sqlite"},
-		"github.com/jackc":                 {"server/internal/store/postgres"},
-		"github.com/minio/minio-go":        {"server/internal/store/blob/s3"},
-		"github.com/klippa-app/go-pdfium":  {"server/internal/files/pdf"},
-		"github.com/tetratelabs/wazero":    {"server/internal/files/pdf"},
-		"github.com/pdfcpu/pdfcpu":         {"server/internal/files/annotate", "server/internal/files/signature", "server/internal/official/pades", "server/internal/files/pdffont", "server/internal/files/pdfjoin"},
+		"modernc.org":                     {"server/internal/store/sqlite"},
+		"database/sql":                    {"server/internal/store/sqlite"},
+		"github.com/jackc":                {"server/internal/store/postgres"},
+		"github.com/minio/minio-go":       {"server/internal/store/blob/s3"},
+		"github.com/klippa-app/go-pdfium": {"server/internal/files/pdf"},
+		"github.com/tetratelabs/wazero":   {"server/internal/files/pdf"},
+		"github.com/pdfcpu/pdfcpu": {
+			"server/internal/files/annotate",
+			"server/internal/files/signature",
+			"server/internal/official/pades",
+			"server/internal/files/pdffont",
+			"server/internal/files/pdfjoin",
+		},
 		"github.com/ebitengine/purego":     {"client/internal/platform/signkey"},
 		"github.com/arran4/golang-ical":    {"server/internal/notify/invite"},
 		"github.com/wneessen/go-mail":      {"server/internal/notify/mailqueue"},

@@ -20,8 +20,10 @@ const maxUIInterfaceMethods = 20
 
 // areaPackages are the parts of the participant's UI. Only package app may import them, and connects them.
 var areaPackages = []string{
-	"agendascreen", "attendancescreen", "comparescreen", "consultationscreen", "exportscreen", "homescreen", "libraryscreen", "minutesscreen", "projectorscreen", "readerscreen",
-	"notescreen", "officialscreen", "requestscreen", "settingsscreen", "signinscreen", "signscreen", "speakscreen", "taskscreen",
+	"agendascreen", "attendancescreen", "comparescreen", "consultationscreen", "exportscreen", "homescreen",
+	"libraryscreen", "minutesscreen", "projectorscreen", "readerscreen",
+	"notescreen", "officialscreen", "requestscreen", "settingsscreen", "signinscreen", "signscreen", "speakscreen",
+	"taskscreen",
 }
 
 func TestOnlyAppImportsAreasAndController(t *testing.T) {

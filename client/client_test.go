@@ -28,7 +28,14 @@ func TestCommandLine(t *testing.T) {
 		t.Errorf("%+v", s)
 	}
 	for _, bad := range [][]string{
-		{"--as", "Hòa"}, {"--as", "Hòa", "--server", "x"}, {"--size", "big"}, {"--size", "10x10"}, {"--size", "99999x800"}, {"--lang", "fr"}, {"--nothing"}, {"file"},
+		{"--as", "Hòa"},
+		{"--as", "Hòa", "--server", "x"},
+		{"--size", "big"},
+		{"--size", "10x10"},
+		{"--size", "99999x800"},
+		{"--lang", "fr"},
+		{"--nothing"},
+		{"file"},
 	} {
 		if _, err := parseArgs(bad); err == nil {
 			t.Errorf("%q was accepted", bad)
@@ -41,7 +48,11 @@ func TestCheckDisplay(t *testing.T) {
 		system, x11, wayland string
 		none                 bool
 	}{
-		{"linux", "", "", true}, {"linux", ":0", "", false}, {"linux", "", "wayland-0", false}, {"windows", "", "", false}, {"js", "", "", false},
+		{"linux", "", "", true},
+		{"linux", ":0", "", false},
+		{"linux", "", "wayland-0", false},
+		{"windows", "", "", false},
+		{"js", "", "", false},
 	} {
 		env := map[string]string{"DISPLAY": c.x11, "WAYLAND_DISPLAY": c.wayland}
 		if err := checkDisplayIsAvailable(c.system, func(name string) string { return env[name] }); (err != nil) != c.none {

@@ -41,8 +41,14 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 	drops := &fileDrops{}
 	return shell.ConsoleConstructors{
 		Poll: func(id string, nav shell.NavigationCallbacks) shell.Console {
-			screen := consultation.New(nav.Stack, consultation.Services{Commands: ctrl.Device, Desk: consultations.Desk{Service: ctrl.Consultations}, Device: ctrl.Device,
-				People: ctrl.RoomAdmin, Uploads: ctrl.MeetingAdmin, Drafts: ctrl.Drafts}, id, files, nav.Leave)
+			screen := consultation.New(nav.Stack, consultation.Services{
+				Commands: ctrl.Device,
+				Desk:     consultations.Desk{Service: ctrl.Consultations},
+				Device:   ctrl.Device,
+				People:   ctrl.RoomAdmin,
+				Uploads:  ctrl.MeetingAdmin,
+				Drafts:   ctrl.Drafts,
+			}, id, files, nav.Leave)
 			screen.OpenDocument = nav.OpenDocument
 			screen.OnSubmitted = nav.ShowPoll
 			return screen
@@ -50,27 +56,57 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 		NewMeeting: func(host *pane.Host, isCopy bool, nav shell.NavigationCallbacks) {
 			meetingform.New(host, deskServices(ctrl).MeetingForms, nav.OpenNewMeeting).OpenFromList(ctrl.Agenda.Meetings(), isCopy)
 		},
-		MeetingDesk: func(id string, on fyne.Window, nav shell.NavigationCallbacks, show func(pane.Tab), isOnTop func() bool) shell.MeetingDesk {
+		MeetingDesk: func(
+			id string,
+			on fyne.Window,
+			nav shell.NavigationCallbacks,
+			show func(pane.Tab),
+			isOnTop func() bool,
+		) shell.MeetingDesk {
 			votes := newItemPanel(ctrl, voteview.NewChairPanel(ctrl.Votes, ctrl.Device, ctrl.Drafts, "", files.Save))
-			return drops.add(on, isOnTop, deskscreen.New(deskServices(ctrl), id, deskscreen.Options{NavigationCallbacks: nav, ShowTab: show,
-				Files: files, SaveFile: files.Save, PrintFile: printFile, Votes: votes}))
+			return drops.add(on, isOnTop, deskscreen.New(deskServices(ctrl), id, deskscreen.Options{
+				NavigationCallbacks: nav,
+				ShowTab:             show,
+				Files:               files,
+				SaveFile:            files.Save,
+				PrintFile:           printFile,
+				Votes:               votes,
+			}))
 		},
 		Statistics: func(nav shell.NavigationCallbacks) shell.Console {
-			return statsscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, statsscreen.Callbacks{Header: nav.Header, IsCompact: nav.IsCompact,
-				CurrentUser: func() roster.Person { return ctrl.Device.SessionView().Me },
-				Save:        files.Save, OpenOfficeExport: nav.OpenOfficeExport})
+			return statsscreen.New(nav.Stack, ctrl.Device, ctrl.RoomAdmin, statsscreen.Callbacks{
+				Header:           nav.Header,
+				IsCompact:        nav.IsCompact,
+				CurrentUser:      func() roster.Person { return ctrl.Device.SessionView().Me },
+				Save:             files.Save,
+				OpenOfficeExport: nav.OpenOfficeExport,
+			})
 		},
 		AdministrationSections: adminscreen.Sections,
 		Administration: func(section string, on fyne.Window, nav shell.NavigationCallbacks) shell.Console {
 			room := ctrl.RoomAdmin
-			services := adminscreen.Services{Agenda: ctrl.Agenda, Device: ctrl.Device, Drafts: ctrl.Drafts,
-				Room: room, Units: room, Rules: room, Emblem: room, Server: room, Security: room, Templates: room}
-			return adminscreen.New(nav.Stack, services, adminscreen.Links{OpenMeeting: nav.OpenMeeting, Save: files.Save, Print: printFile,
+			services := adminscreen.Services{
+				Agenda:    ctrl.Agenda,
+				Device:    ctrl.Device,
+				Drafts:    ctrl.Drafts,
+				Room:      room,
+				Units:     room,
+				Rules:     room,
+				Emblem:    room,
+				Server:    room,
+				Security:  room,
+				Templates: room,
+			}
+			return adminscreen.New(nav.Stack, services, adminscreen.Links{
+				OpenMeeting:    nav.OpenMeeting,
+				Save:           files.Save,
+				Print:          printFile,
 				PickWorkbook:   pickFiles(on, false, ".xlsx"),
 				OpenRegister:   func() { nav.OpenPlace(shell.PlaceDocuments) },
 				PickTemplate:   pickFiles(on, false, ".docx", ".doc"),
 				PickEmblem:     pickFiles(on, false, admin.EmblemExtensions...),
-				PickTrustFiles: pickFiles(on, true, admin.TrustFileExtensions...)}, section)
+				PickTrustFiles: pickFiles(on, true, admin.TrustFileExtensions...),
+			}, section)
 		},
 	}
 }
@@ -80,14 +116,29 @@ func deskServices(c *controller.Controller) deskscreen.Services {
 	agenda := c.Agenda
 	meetings := c.MeetingAdmin
 	room := c.RoomAdmin
-	return deskscreen.Services{Device: c.Device, Drafts: c.Drafts, Rules: room, Units: room,
+	return deskscreen.Services{
+		Device:       c.Device,
+		Drafts:       c.Drafts,
+		Rules:        room,
+		Units:        room,
 		MeetingForms: meetingform.Services{Device: c.Device, MeetingAdmin: meetings, RoomAdmin: room},
 		Room:         roomadmin.Services{Agenda: agenda, RoomAdmin: room},
-		Editor: editor.Services{Agenda: agenda, Commands: c.Device, MeetingAdmin: meetings, RoomAdmin: room,
+		Editor: editor.Services{
+			Agenda:       agenda,
+			Commands:     c.Device,
+			MeetingAdmin: meetings,
+			RoomAdmin:    room,
 			Offers:       &consultation.Offers{Service: consultations.Desk{Service: c.Consultations}},
-			Documents:    documents.Services{MeetingAdmin: meetings, Reader: c.Reader, RoomAdmin: room, Library: c.Library},
+			Documents: documents.Services{
+				MeetingAdmin: meetings,
+				Reader:       c.Reader,
+				RoomAdmin:    room,
+				Library:      c.Library,
+			},
 			Participants: participants.Services{Agenda: agenda, MeetingAdmin: meetings, RoomAdmin: room},
-			Invitations:  invitations.Services{Agenda: agenda, Official: c.Official}}}
+			Invitations:  invitations.Services{Agenda: agenda, Official: c.Official},
+		},
+	}
 }
 
 // fileDrops passes the files that are dropped on the window to the open desk whose meeting is shown.

@@ -11,5 +11,8 @@ import (
 
 // newItemPanel returns what the meeting editor shows below an item's documents: its votes and the chair's script.
 func newItemPanel(ctrl *controller.Controller, votes *voteview.ChairPanel) editor.VotesPanel {
-	return editor.JoinPanels(voteview.NewSecretaryPanel(ctrl.Votes, votes, ctrl.RoomAdmin.MeetingRules), scriptview.NewPanel(ctrl.Chair, ctrl.Device, ctrl.Drafts))
+	return editor.JoinPanels(
+		voteview.NewSecretaryPanel(ctrl.Votes, votes, ctrl.RoomAdmin.MeetingRules),
+		scriptview.NewPanel(ctrl.Chair, ctrl.Device, ctrl.Drafts),
+	)
 }

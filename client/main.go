@@ -100,15 +100,30 @@ func prepareUIGoroutine() (releaseWork func()) {
 func run(settings settings) {
 	// All UI updates go through the mainthread package. Fyne therefore does not need to check whether it is called from
 	// the wrong goroutine.
-	fyneapp.SetMetadata(fyne.AppMetadata{ID: appID, Name: "phonghop", Version: "0.1.0", Migrations: map[string]bool{"fyneDo": true}})
+	fyneapp.SetMetadata(fyne.AppMetadata{
+		ID:         appID,
+		Name:       "phonghop",
+		Version:    "0.1.0",
+		Migrations: map[string]bool{"fyneDo": true},
+	})
 	a := fyneapp.NewWithID(appID)
 	releaseWork := prepareUIGoroutine()
 	widget.ListenToBrowserPointers()
 	var size windowSize
 	pdfEngine := pdfrender.New()
-	deviceOptions := device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: hasAlreadyRunInBrowserTab(), SharedDevice: settings.sharedDevice,
-		WindowSize: size.get, AllowMulticast: android.AllowMulticast, PDFEngine: pdfEngine, TabKeyStore: tabKeyStore(),
-		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })}
+	deviceOptions := device.Options{
+		CacheDir:       settings.Data,
+		ClientVersion:  programName(),
+		DeviceName:     deviceName(),
+		HomeURL:        settings.homeURL(),
+		IsResumedTab:   hasAlreadyRunInBrowserTab(),
+		SharedDevice:   settings.sharedDevice,
+		WindowSize:     size.get,
+		AllowMulticast: android.AllowMulticast,
+		PDFEngine:      pdfEngine,
+		TabKeyStore:    tabKeyStore(),
+		OpenRoomPage:   roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) }),
+	}
 	continueStartPage(&deviceOptions)
 	ctrl := controller.New(deviceOptions)
 	defer ctrl.Device.Close()
@@ -198,7 +213,12 @@ func startWatchdog(settings settings, ctrl *controller.Controller) (stop func())
 	go watchdog.Watch(ctx, []watchdog.ResponsivenessProbe{
 		{Component: "the window", Ping: func(answered func()) { mainthread.Do(answered) }},
 		{Component: "the screen", Ping: mainthread.DoAfterTap},
-		{Component: "the meeting room", Ping: func(answered func()) { go func() { ctrl.Device.Stage(); answered() }() }},
+		{Component: "the meeting room", Ping: func(answered func()) {
+			go func() {
+				ctrl.Device.Stage()
+				answered()
+			}()
+		}},
 	}, watchdog.NewHangReporter(settings.Data, time.Now, os.Stderr))
 	return stop
 }

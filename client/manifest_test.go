@@ -48,7 +48,10 @@ func TestAndroidManifest(t *testing.T) {
 		t.Errorf("backup %q", m.Application.Backup)
 	}
 	a := m.Application.Activity
-	if a.Name != "org.golang.app.GoNativeActivity" || len(a.Meta) != 1 || a.Meta[0].Name != "android.app.lib_name" || a.Meta[0].Value == "" {
+	if a.Name != "org.golang.app.GoNativeActivity" ||
+		len(a.Meta) != 1 ||
+		a.Meta[0].Name != "android.app.lib_name" ||
+		a.Meta[0].Value == "" {
 		t.Errorf("Fyne cannot start with the activity %+v", a)
 	}
 	var asked []string
@@ -56,7 +59,13 @@ func TestAndroidManifest(t *testing.T) {
 		asked = append(asked, strings.TrimPrefix(p.Name, "android.permission."))
 	}
 	slices.Sort(asked)
-	if !slices.Equal(asked, []string{"ACCESS_NETWORK_STATE", "CHANGE_WIFI_MULTICAST_STATE", "INTERNET", "POST_NOTIFICATIONS", "WAKE_LOCK"}) {
+	if !slices.Equal(asked, []string{
+		"ACCESS_NETWORK_STATE",
+		"CHANGE_WIFI_MULTICAST_STATE",
+		"INTERNET",
+		"POST_NOTIFICATIONS",
+		"WAKE_LOCK",
+	}) {
 		t.Errorf("permissions: %v", asked)
 	}
 }

@@ -233,8 +233,12 @@ func (s *settings) savePreferences(appPrefs fyne.Preferences, p shell.Preference
 	to.SetBool(contrastPreferenceKey+to.keySuffix, p.Contrast)
 	// A value that equals the system's is not stored, so that it keeps following the system.
 	system := systemPreferences()
-	for key, same := range map[string]bool{fontScalePreferenceKey: p.Scale == system.Scale, reduceMotionPreferenceKey: p.Still == system.Still,
-		contrastPreferenceKey: p.Contrast == system.Contrast, mousePreferenceKey: p.Mouse == system.Mouse} {
+	for key, same := range map[string]bool{
+		fontScalePreferenceKey:    p.Scale == system.Scale,
+		reduceMotionPreferenceKey: p.Still == system.Still,
+		contrastPreferenceKey:     p.Contrast == system.Contrast,
+		mousePreferenceKey:        p.Mouse == system.Mouse,
+	} {
 		if same && inBrowser {
 			to.RemoveValue(key + to.keySuffix)
 		}

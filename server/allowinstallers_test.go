@@ -17,7 +17,11 @@ func TestAllowInstallersReplacesTheList(t *testing.T) {
 	dir, source := t.TempDir(), t.TempDir()
 	exeLine := strings.Repeat("1", 64) + "  phonghop-windows-setup.exe\n"
 	apkLine := fmt.Sprintf("%x  app.apk\n", sha256.Sum256([]byte("PK")))
-	for name, content := range map[string]string{"app.apk": "PK", "notes.txt": "text", "SHA256SUMS": exeLine + strings.Repeat("2", 64) + "  phonghop-server.msi\n"} {
+	for name, content := range map[string]string{
+		"app.apk":    "PK",
+		"notes.txt":  "text",
+		"SHA256SUMS": exeLine + strings.Repeat("2", 64) + "  phonghop-server.msi\n",
+	} {
 		if err := os.WriteFile(filepath.Join(source, name), []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}

@@ -30,8 +30,15 @@ import (
 func writeSyslogCertificate(t *testing.T, name string) (certFile, keyFile string) {
 	t.Helper()
 	key, _ := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	template := &x509.Certificate{Subject: pkix.Name{CommonName: name}, IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, IsCA: true, BasicConstraintsValid: true,
-		NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(time.Hour), KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature}
+	template := &x509.Certificate{
+		Subject:               pkix.Name{CommonName: name},
+		IPAddresses:           []net.IP{net.IPv4(127, 0, 0, 1)},
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+		NotBefore:             time.Now().Add(-time.Hour),
+		NotAfter:              time.Now().Add(time.Hour),
+		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
+	}
 	certificate, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
 		t.Fatal(err)
@@ -39,7 +46,10 @@ func writeSyslogCertificate(t *testing.T, name string) (certFile, keyFile string
 	keyBytes, _ := x509.MarshalPKCS8PrivateKey(key)
 	certFile = filepath.Join(t.TempDir(), "cert.pem")
 	keyFile = filepath.Join(t.TempDir(), "key.pem")
-	for file, block := range map[string]*pem.Block{certFile: {Type: "CERTIFICATE", Bytes: certificate}, keyFile: {Type: "PRIVATE KEY", Bytes: keyBytes}} {
+	for file, block := range map[string]*pem.Block{
+		certFile: {Type: "CERTIFICATE", Bytes: certificate},
+		keyFile:  {Type: "PRIVATE KEY", Bytes: keyBytes},
+	} {
 		if err := os.WriteFile(file, pem.EncodeToMemory(block), 0o600); err != nil {
 			t.Fatal(err)
 		}
@@ -52,17 +62,31 @@ func writeSyslogCertificate(t *testing.T, name string) (certFile, keyFile string
 func startRsyslog(t *testing.T, certFile, keyFile, clientCAFile string) (address string, received func() string) {
 	t.Helper()
 	dir := t.TempDir()
-	config := fmt.Sprintf(`global(workDirectory=%[1]q DefaultNetstreamDriverCAFile=%[2]q DefaultNetstreamDriverCertFile=%[3]q DefaultNetstreamDriverKeyFile=%[4]q)
+	config := fmt.Sprintf(
+		`global(workDirectory=%[1]q DefaultNetstreamDriverCAFile=%[2]q DefaultNetstreamDriverCertFile=%[3]q DefaultNetstreamDriverKeyFile=%[4]q)
 module(load="imtcp" StreamDriver.Name="gtls" StreamDriver.Mode="1" StreamDriver.AuthMode="x509/certvalid")
 template(name="parsed" type="string" string="%%pri-text%%|%%app-name%%|%%msgid%%|%%msg%%\n")
 ruleset(name="remote") { action(type="omfile" file="%[1]s/out" template="parsed") }
 input(type="imtcp" address="127.0.0.1" port="0" listenPortFileName="%[1]s/port" ruleset="remote")
 action(type="omfile" file="%[1]s/own")
-`, dir, clientCAFile, certFile, keyFile)
+`,
+		dir,
+		clientCAFile,
+		certFile,
+		keyFile,
+	)
 	if err := os.WriteFile(filepath.Join(dir, "conf"), []byte(config), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(t.Context(), "rsyslogd", "-n", "-f", filepath.Join(dir, "conf"), "-i", filepath.Join(dir, "pid")) //nolint:gosec // the test's own files
+	cmd := exec.CommandContext(
+		t.Context(),
+		"rsyslogd",
+		"-n",
+		"-f",
+		filepath.Join(dir, "conf"),
+		"-i",
+		filepath.Join(dir, "pid"),
+	) //nolint:gosec // the test's own files
 	cmd.Stderr = t.Output()
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
@@ -97,7 +121,13 @@ func TestAuditLogReachesRsyslogOverTLS(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		f := &syslog.Forwarder{Config: *config, Log: log, KV: sqlitetest.New(t).KVStore(), RoomID: "room-1", Logger: slog.New(slog.DiscardHandler)}
+		f := &syslog.Forwarder{
+			Config: *config,
+			Log:    log,
+			KV:     sqlitetest.New(t).KVStore(),
+			RoomID: "room-1",
+			Logger: slog.New(slog.DiscardHandler),
+		}
 		var wait sync.WaitGroup
 		wait.Go(func() { f.Run(t.Context()) })
 		t.Cleanup(wait.Wait)
@@ -131,7 +161,10 @@ func TestAuditLogReachesRsyslogOverTLS(t *testing.T) {
 
 func TestSyslogFlagsAreChecked(t *testing.T) {
 	_, keyFile := writeSyslogCertificate(t, "room")
-	for want, flags := range map[string]syslogFlags{"HOST:PORT": {Address: "siem"}, "no certificate": {Address: "siem:6514", CAFile: keyFile}} {
+	for want, flags := range map[string]syslogFlags{
+		"HOST:PORT":      {Address: "siem"},
+		"no certificate": {Address: "siem:6514", CAFile: keyFile},
+	} {
 		if _, err := flags.syslogConfig(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: error = %v, want one with %q", flags, err, want)
 		}

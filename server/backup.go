@@ -27,7 +27,10 @@ const lastBackupTimeout = 30 * time.Second
 func runWithBackups(ctx context.Context, server *app.Server, backups *backup.Scheduler) error {
 	schedule, stopSchedule := context.WithCancel(ctx)
 	stopped := make(chan struct{})
-	go func() { backups.Run(schedule); close(stopped) }()
+	go func() {
+		backups.Run(schedule)
+		close(stopped)
+	}()
 	err := server.Run(ctx)
 	stopSchedule()
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastBackupTimeout)
@@ -47,7 +50,10 @@ func runWithBackups(ctx context.Context, server *app.Server, backups *backup.Sch
 	case <-time.After(lastBackupTimeout + time.Second): // a disk or a share hangs
 	}
 	if failure != nil {
-		backups.Log.Error("the latest changes are not backed up; start the server again to back them up", "folder", backups.BackupDir, "err", failure)
+		backups.Log.Error("the latest changes are not backed up; start the server again to back them up",
+			"folder", backups.BackupDir,
+			"err", failure,
+		)
 	}
 	return err
 }
@@ -77,7 +83,11 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 		b.WriteString("ballots.db is damaged and is not in this backup. The results of the votes are.\n")
 	}
 	if r.MissingDocuments > 0 {
-		fmt.Fprintf(&b, "%d documents are not in the data folder, and so not in this backup. Unless they are in an S3 store, run verify-log to list them.\n", r.MissingDocuments)
+		fmt.Fprintf(
+			&b,
+			"%d documents are not in the data folder, and so not in this backup. Unless they are in an S3 store, run verify-log to list them.\n",
+			r.MissingDocuments,
+		)
 	}
 	for _, hash := range r.DamagedHashes {
 		fmt.Fprintf(&b, "A document is damaged on this disk and is not in this backup: %s. Upload it again.\n", hash)

@@ -92,7 +92,10 @@ func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 		status, _ := a.call("POST", "/v1/recovery-sheet/confirmation", protocol.RecoveryConfirmation{Code: code}, nil)
 		return status
 	}
-	for want, other := range map[int]*apiClient{http.StatusForbidden: p.signIn("hung", "730164"), http.StatusUnauthorized: {http: p.anonymousClient(), url: p.url}} {
+	for want, other := range map[int]*apiClient{
+		http.StatusForbidden:    p.signIn("hung", "730164"),
+		http.StatusUnauthorized: {http: p.anonymousClient(), url: p.url},
+	} {
 		if status, _ := other.requestPage(t, "GET", "/v1/recovery-sheet", ""); status != want || confirm(other, code) != want {
 			t.Errorf("somebody who is no administrator gets %d, want %d", status, want)
 		}
@@ -158,7 +161,18 @@ func TestSetupPageShowsTheRecoverySheet(t *testing.T) {
 
 func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 	share := t.TempDir()
-	p := startServer(t, filepath.Join(t.TempDir(), "data"), "--backups", share, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN)
+	p := startServer(
+		t,
+		filepath.Join(t.TempDir(), "data"),
+		"--backups",
+		share,
+		"--room",
+		"R",
+		"--secretary",
+		firstSecretary,
+		"--pin",
+		firstPIN,
+	)
 	secretary := p.signIn(firstSecretaryID, firstPIN)
 	sent := 0
 	send := func(commands ...meeting.Command) {
@@ -173,9 +187,15 @@ func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 		found, _ := filepath.Glob(filepath.Join(share, "*", "*.json"))
 		return len(found)
 	}
-	send(meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}},
-		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}}, meeting.Publish{}, meeting.OpenSitting{})
+	send(
+		meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary, meeting.Chair}},
+		},
+		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}},
+		meeting.Publish{},
+		meeting.OpenSitting{},
+	)
 	for _, commands := range [][]meeting.Command{
 		{meeting.PauseSitting{}, meeting.ResumeSitting{}}, {meeting.EndSitting{}}, {meeting.OpenSitting{}, meeting.Close{}},
 	} {
@@ -243,10 +263,20 @@ func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 	encrypted := filepath.Join(t.TempDir(), "room.backup")
 	runCLI(t, 0, "backup", "--data", dir, encrypted)
 	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "en", "--check", encrypted), "origin is not checked")
-	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "vi", "--check", "--recovery-key", key, encrypted), "còn nguyên vẹn", "cách đây 0 phút")
+	checkTextContains(
+		t,
+		runCLI(t, 0, "restore", "--lang", "vi", "--check", "--recovery-key", key, encrypted),
+		"còn nguyên vẹn",
+		"cách đây 0 phút",
+	)
 	checkTextContains(t, runCLI(t, 1, "restore", "--lang", "vi", "--data", dir, encrypted), "không trống")
 	checkTextContains(t, runCLI(t, 1, "restore", "--lang", "vi", "--check", t.TempDir()), "không có bản sao lưu nào")
-	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "vi", "--data", t.TempDir(), "--recovery-key", key, encrypted), "mã PIN đã đổi", "Đã khôi phục")
+	checkTextContains(
+		t,
+		runCLI(t, 0, "restore", "--lang", "vi", "--data", t.TempDir(), "--recovery-key", key, encrypted),
+		"mã PIN đã đổi",
+		"Đã khôi phục",
+	)
 	checkTextContains(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")
 	if output := runCLI(t, 1, "restore", "--check", "--recovery-key", key[:len(key)-1], encrypted); strings.Contains(output, key[16:40]) {
 		t.Errorf("a mistyped key is echoed: %s", output)

@@ -68,7 +68,10 @@ func (c serveCommand) clusterConfig(options app.Options) (config cluster.Config,
 	}
 	host, sharedPort, err := parseListenAddress(c.ListenAddr)
 	return cluster.Config{
-		Timeouts: timeouts, Address: c.ClusterAddr, SharedPort: int(sharedPort), Log: options.Log,
+		Timeouts:   timeouts,
+		Address:    c.ClusterAddr,
+		SharedPort: int(sharedPort),
+		Log:        options.Log,
 		Listen: func(ctx context.Context, port int) (net.Listener, error) {
 			return new(net.ListenConfig).Listen(ctx, "tcp", net.JoinHostPort(host, strconv.Itoa(port)))
 		},
@@ -112,8 +115,15 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 		return fmt.Errorf("listen on %s: %w", c.ClusterAddr, err)
 	}
 	config.Registry = registry
-	node := newNode(config, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, VoteKeys: keys,
-		SecretKey: secretKey, DocumentTools: tools, Registry: registry}, options)
+	node := newNode(config, app.RoomStorageLocation{
+		Dir:              c.DataDir,
+		DatabaseURL:      c.DatabaseURL,
+		DocumentStoreURL: c.DocumentStoreURL,
+		VoteKeys:         keys,
+		SecretKey:        secretKey,
+		DocumentTools:    tools,
+		Registry:         registry,
+	}, options)
 	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.ClusterAddr)
 	return errors.Join(err, node.Run(ctx))
 }
@@ -130,8 +140,10 @@ func newNode(config cluster.Config, at app.RoomStorageLocation, options app.Opti
 		opt.Listener = l
 		opt.FallbackAddr = func() string { return node.FallbackAddr(r.Port) }
 		opt.Cluster = app.Cluster{
-			Lease: lease, IsMisdirected: func(req *http.Request) bool { return node.IsMisdirected(r.Name, req) },
-			SharedPort: uint16(config.SharedPort), HostOnly: r.Port == 0, //nolint:gosec // parsed as 16 bits
+			Lease:         lease,
+			IsMisdirected: func(req *http.Request) bool { return node.IsMisdirected(r.Name, req) },
+			SharedPort:    uint16(config.SharedPort),
+			HostOnly:      r.Port == 0, //nolint:gosec // parsed as 16 bits
 		}
 		if config.SharedPort != 0 {
 			opt.Cluster.Host = r.Host
@@ -146,8 +158,14 @@ func newNode(config cluster.Config, at app.RoomStorageLocation, options app.Opti
 func runInBackground(ctx context.Context, f func(context.Context)) (stop func()) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	ended := make(chan struct{})
-	go func() { f(ctx); close(ended) }()
-	return func() { cancel(); <-ended }
+	go func() {
+		f(ctx)
+		close(ended)
+	}()
+	return func() {
+		cancel()
+		<-ended
+	}
 }
 
 // openRegistry opens the cluster's list of rooms, and checks that key is the cluster's.
@@ -222,7 +240,13 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
-	at, err := app.RoomStorageLocation{Dir: folder, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL, Registry: registry, SecretKey: secretKey}.ForRoom(c.ShortName, nil)
+	at, err := app.RoomStorageLocation{
+		Dir:              folder,
+		DatabaseURL:      c.DatabaseURL,
+		DocumentStoreURL: c.DocumentStoreURL,
+		Registry:         registry,
+		SecretKey:        secretKey,
+	}.ForRoom(c.ShortName, nil)
 	if err != nil {
 		return err
 	}
@@ -240,13 +264,18 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 	}
 	made.Host = host
 	made.Port = port
-	_, err = fmt.Fprintf(out, "  Địa chỉ (address)      %s\n  Mã phòng (room's code) %s\n  %s\n", made.URL(), made.Fingerprint.ShortCode(), made.JoinURL())
+	_, err = fmt.Fprintf(out, "  Địa chỉ (address)      %s\n  Mã phòng (room's code) %s\n  %s\n",
+		made.URL(), made.Fingerprint.ShortCode(), made.JoinURL())
 	return err
 }
 
 // createSecretaryAndKeys creates the room's first secretary and the room's keys. It returns the room's ID and key
 // fingerprint.
-func (c addRoomCommand) createSecretaryAndKeys(ctx context.Context, location app.RoomStorageLocation, log *slog.Logger) (address discovery.Address, err error) {
+func (c addRoomCommand) createSecretaryAndKeys(
+	ctx context.Context,
+	location app.RoomStorageLocation,
+	log *slog.Logger,
+) (address discovery.Address, err error) {
 	f, err := app.Open(ctx, location, log)
 	if err != nil {
 		return address, err
@@ -258,7 +287,10 @@ func (c addRoomCommand) createSecretaryAndKeys(ctx context.Context, location app
 		}
 	}
 	if !f.HasAdmin() {
-		first, err := promptFirstStart(app.RoomSetup{RoomName: cmp.Or(f.Registry.Roster().State().Name, c.RoomName), SecretaryName: c.SecretaryName, PIN: c.PIN}, os.Stdout)
+		first, err := promptFirstStart(
+			app.RoomSetup{RoomName: cmp.Or(f.Registry.Roster().State().Name, c.RoomName), SecretaryName: c.SecretaryName, PIN: c.PIN},
+			os.Stdout,
+		)
 		if err != nil {
 			return address, err
 		}
@@ -304,6 +336,9 @@ func (c setHostCommand) Run(ctx context.Context, out io.Writer) error {
 	if err := registry.SetHost(ctx, c.RoomShortName, normalizeHost(c.Host)); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintln(out, "Saved. If the name has changed, the room restarts now and its devices reconnect. Host names are served on the port of --listen.")
+	_, err = fmt.Fprintln(
+		out,
+		"Saved. If the name has changed, the room restarts now and its devices reconnect. Host names are served on the port of --listen.",
+	)
 	return err
 }

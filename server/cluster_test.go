@@ -53,12 +53,18 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 	t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
 	port := freePortOnBothIPs(t)
 	inner := freePortOnBothIPs(t)
-	made, err := serverCommand(t, "add-room", "xa_1", "--port", port, "--name", "127.0.0.1", "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN).CombinedOutput()
+	made, err := serverCommand(
+		t, "add-room", "xa_1", "--port", port, "--name", "127.0.0.1", "--room", "Phòng họp số 2", "--secretary",
+		firstSecretary, "--pin", firstPIN,
+	).CombinedOutput()
 	if err != nil {
 		t.Fatalf("add-room: %v\n%s", err, made)
 	}
 	// Both nodes present the same TLS key. The client pins that key on its first connection.
-	device := &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true}, Timeout: 30 * time.Second}
+	device := &http.Client{
+		Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true},
+		Timeout:   30 * time.Second,
+	}
 	serve := func(host string) (*process, *apiClient) {
 		p := launchServer(t, t.TempDir(), "--cluster", net.JoinHostPort(host, inner), "--listen", host+":0")
 		go p.wait()
@@ -77,7 +83,12 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 	_, b := serve("127.0.0.2")
 
 	var s protocol.Session
-	status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: firstSecretaryID, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s)
+	status, err := a.call(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: firstSecretaryID, PIN: firstPIN, Device: protocol.Device{ID: "d"}},
+		&s,
+	)
 	if status != http.StatusCreated {
 		t.Fatal(status, err)
 	}

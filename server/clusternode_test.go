@@ -67,7 +67,13 @@ func newClientDialingIP(ip, url string, config *tls.Config) *apiClient {
 		return new(net.Dialer).DialContext(ctx, network, net.JoinHostPort(ip, port))
 	}
 	const timeout = 3 * time.Minute // a server's first upload can take a minute under the race detector on a busy machine
-	return &apiClient{url: url, http: &http.Client{Timeout: timeout, Transport: &http.Transport{DialContext: dial, TLSClientConfig: config, DisableKeepAlives: true}}}
+	return &apiClient{
+		url: url,
+		http: &http.Client{
+			Timeout:   timeout,
+			Transport: &http.Transport{DialContext: dial, TLSClientConfig: config, DisableKeepAlives: true},
+		},
+	}
 }
 
 func nativeClientTLSConfig() *tls.Config {
@@ -106,9 +112,17 @@ func (a *apiClient) fetch(t *testing.T, path string, edits ...func(*http.Request
 
 func (a *apiClient) waitAndSignIn(t *testing.T, person string) *apiClient {
 	t.Helper()
-	waitUntil(t, a.url, func() bool { status, _ := a.fetch(t, "/healthz"); return status == http.StatusOK })
+	waitUntil(t, a.url, func() bool {
+		status, _ := a.fetch(t, "/healthz")
+		return status == http.StatusOK
+	})
 	var s protocol.Session
-	status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: firstPIN, Device: protocol.Device{ID: "d"}}, &s)
+	status, err := a.call(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: person, PIN: firstPIN, Device: protocol.Device{ID: "d"}},
+		&s,
+	)
 	if status != http.StatusCreated {
 		t.Fatal("sign-in:", status, err)
 	}
@@ -130,7 +144,8 @@ func (a *apiClient) openSocket(t *testing.T, header http.Header) (ws *websocket.
 		_ = resp.Body.Close()
 		_ = ws.Close()
 	})
-	if ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "c"}) != nil || ws.ReadJSON(&welcome) != nil {
+	if ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "c"}) != nil ||
+		ws.ReadJSON(&welcome) != nil {
 		return nil, welcome
 	}
 	return ws, welcome
@@ -226,12 +241,20 @@ func TestRoomsShareOnePort(t *testing.T) {
 	if status, err := a.call("PUT", "/v1/room-requests/b", nil, nil); status != http.StatusNoContent {
 		t.Fatal("agree:", status, err)
 	}
-	waitUntil(t, "the person is added", func() bool { _, body := b.fetch(t, "/v1/room"); return strings.Contains(body, firstSecretaryID) })
+	waitUntil(t, "the person is added", func() bool {
+		_, body := b.fetch(t, "/v1/room")
+		return strings.Contains(body, firstSecretaryID)
+	})
 	mustSubmitCommand(t, b, "a", meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now().Add(time.Hour)}})
 	mustSubmitCommand(t, b, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	mustSubmitCommand(t, b, "c", meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary}}})
+	mustSubmitCommand(t, b, "c", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	waitForLink := func(link string) {
-		waitUntil(t, link, func() bool { _, body := a.fetch(t, "/v1/meetings"); return strings.Contains(body, link) })
+		waitUntil(t, link, func() bool {
+			_, body := a.fetch(t, "/v1/meetings")
+			return strings.Contains(body, link)
+		})
 	}
 	waitForLink(`"host":"all.test","host_port":` + ownPort)
 	c.runCommand("set-host", "b", "b.test")
@@ -242,7 +265,10 @@ func TestRoomsShareOnePort(t *testing.T) {
 			checkBrowserCanConnect(t, ip, room, urlOf(room+".test"))
 		}
 	}
-	waitUntil(t, "the dedicated port", func() bool { status, _ := b.fetch(t, "/v1/me"); return status == http.StatusOK })
+	waitUntil(t, "the dedicated port", func() bool {
+		status, _ := b.fetch(t, "/v1/me")
+		return status == http.StatusOK
+	})
 	if status, _ := a.fetch(t, "/v1/room", func(r *http.Request) { r.Host = "b.test" }); status != http.StatusMisdirectedRequest {
 		t.Errorf("a connection reused for another room: %d", status)
 	}
@@ -298,12 +324,16 @@ func TestImportedRoomKeepsItsSecrets(t *testing.T) {
 	c := newTestCluster(t)
 	c.runCommand("add-room", "a", "--host", "a.test", "--from", dir)
 	for key, want := range map[string]string{"short": "openssl rand", testSecretKey + "2": "another secret key"} {
-		out, _ := serverCommand(t, "serve", "--data", t.TempDir(), "--cluster", "127.0.0.2:"+c.peerPort, "--secret-key", key).CombinedOutput()
+		out, _ := serverCommand(t, "serve", "--data", t.TempDir(), "--cluster", "127.0.0.2:"+c.peerPort, "--secret-key", key).
+			CombinedOutput()
 		checkTextContains(t, string(out), want)
 	}
 	c.startNode("127.0.0.1")
 	admin := newClientDialingIP("127.0.0.1", "https://a.test:"+c.sharedPort, nativeClientTLSConfig())
-	waitUntil(t, "the room", func() bool { status, _ := admin.fetch(t, "/v1/room"); return status == http.StatusOK })
+	waitUntil(t, "the room", func() bool {
+		status, _ := admin.fetch(t, "/v1/room")
+		return status == http.StatusOK
+	})
 	admin.checkSecretsWork(t, totpSecret)
 
 	var before, after protocol.Backups

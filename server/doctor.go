@@ -48,7 +48,14 @@ func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
 		language = doctor.LanguageFor(c.Lang)
 	}
 	report, err := doctor.Diagnose(ctx, doctor.Config{
-		DataDir: c.DataDir, BackupDir: backupDir(c.BackupDir, c.DataDir), ListenAddr: c.ListenAddr, HostNames: c.HostNames, CertFile: c.CertFile, AnnounceMDNS: c.MDNS, ProgramVersion: programVersion(), Now: time.Now,
+		DataDir:        c.DataDir,
+		BackupDir:      backupDir(c.BackupDir, c.DataDir),
+		ListenAddr:     c.ListenAddr,
+		HostNames:      c.HostNames,
+		CertFile:       c.CertFile,
+		AnnounceMDNS:   c.MDNS,
+		ProgramVersion: programVersion(),
+		Now:            time.Now,
 	}, language)
 	if err != nil {
 		return err
@@ -81,7 +88,9 @@ func terminalWidth(out io.Writer) int {
 // flagValueFromServiceEnvFile supplies a value for a flag that the user did not set. It reads the value from the
 // environment file of the installed systemd service. It applies to the doctor and backup-key commands.
 func flagValueFromServiceEnvFile(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
-	if c.Selected() == nil || c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key") || slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
+	if c.Selected() == nil ||
+		c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key") ||
+		slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
 		return nil, nil
 	}
 	file, err := os.Open(filepath.Join(filepath.Dir(service.DefaultSettingsPath()), "server.env"))

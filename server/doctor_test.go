@@ -18,9 +18,21 @@ func TestDoctor(t *testing.T) {
 	p := startServer(t, dir, "--room", "Phòng họp số 1", "--secretary", "Trần Thị An", "--pin", "480263")
 	runDoctor := func() map[string]protocol.HealthCheck {
 		t.Helper()
-		cmd := serverCommand(t, "doctor", "--json", "--lang", "en", "--no-mdns", "--data", dir, "--listen", strings.TrimPrefix(p.url, "https://"))
+		cmd := serverCommand(
+			t,
+			"doctor",
+			"--json",
+			"--lang",
+			"en",
+			"--no-mdns",
+			"--data",
+			dir,
+			"--listen",
+			strings.TrimPrefix(p.url, "https://"),
+		)
 		out, err := cmd.Output()
-		if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) { // exit status 1 means that a check failed on the test machine
+		if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) {
+			// exit status 1 means that a check failed on the test machine
 			t.Fatal(err)
 		}
 		var r protocol.HealthReport
@@ -34,7 +46,13 @@ func TestDoctor(t *testing.T) {
 		return all
 	}
 	running := runDoctor()
-	for id, want := range map[string]string{"port": "The server is serving “Phòng họp số 1”", "backup": "the server will make the first one soon", "certificate": "its own certificate", "database": "passed its last integrity check", "multicast": "discovery is turned off"} {
+	for id, want := range map[string]string{
+		"port":        "The server is serving “Phòng họp số 1”",
+		"backup":      "the server will make the first one soon",
+		"certificate": "its own certificate",
+		"database":    "passed its last integrity check",
+		"multicast":   "discovery is turned off",
+	} {
 		if c := running[id]; c.State != protocol.HealthCheckGood || !strings.Contains(c.Summary, want) {
 			t.Errorf("%s: %+v", id, c)
 		}

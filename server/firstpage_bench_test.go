@@ -46,7 +46,13 @@ func BenchmarkFirstPage(b *testing.B) {
 		if status != http.StatusCreated {
 			b.Fatal(status, err)
 		}
-		mustSubmitCommand(b, secretary, fmt.Sprintf("d%d", n), meeting.AttachDocument{Item: "i", Document: meeting.DocumentID(fmt.Sprintf("d%d", n)), Title: "T", Hash: up.Hash, Name: up.Name})
+		mustSubmitCommand(b, secretary, fmt.Sprintf("d%d", n), meeting.AttachDocument{
+			Item:     "i",
+			Document: meeting.DocumentID(fmt.Sprintf("d%d", n)),
+			Title:    "T",
+			Hash:     up.Hash,
+			Name:     up.Name,
+		})
 		waitForMessage(b, events, up.Hash)
 		path := "/v1/meetings/m/items/i/documents/" + up.Hash + "/pages/1?width=1600"
 		if status, err := other.send("GET", path, "application/json", nil, nil); status != http.StatusOK {
@@ -57,7 +63,10 @@ func BenchmarkFirstPage(b *testing.B) {
 		plain.upload(b, data)
 		bare = append(bare, time.Since(began))
 		b.StopTimer()
-		mustSubmitCommand(b, secretary, fmt.Sprintf("r%d", n), meeting.RemoveDocument{Item: "i", Document: meeting.DocumentID(fmt.Sprintf("d%d", n))})
+		mustSubmitCommand(b, secretary, fmt.Sprintf("r%d", n), meeting.RemoveDocument{
+			Item:     "i",
+			Document: meeting.DocumentID(fmt.Sprintf("d%d", n)),
+		})
 		b.StartTimer()
 	}
 	b.StopTimer()
@@ -115,7 +124,12 @@ func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-cha
 	}
 	_ = resp.Body.Close()
 	b.Cleanup(func() { _ = ws.Close() })
-	err = ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "other", StreamPositions: []protocol.Position{{Stream: stream}}})
+	err = ws.WriteJSON(protocol.Message{
+		Type:            protocol.TypeHello,
+		Version:         protocol.Version,
+		ClientID:        "other",
+		StreamPositions: []protocol.Position{{Stream: stream}},
+	})
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -36,7 +36,9 @@ func (c serveCommand) mailConfig() (*mailqueue.SMTP, mail.Address, error) {
 		out.Password = strings.TrimRight(string(password), "\r\n")
 	}
 	if (out.User == "") != (out.Password == "") {
-		return nil, mail.Address{}, errors.New("--smtp-user and its password go together: set both, or neither if the mail server needs no authentication")
+		return nil, mail.Address{}, errors.New(
+			"--smtp-user and its password go together: set both, or neither if the mail server needs no authentication",
+		)
 	}
 	return out, *from, nil
 }

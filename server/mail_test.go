@@ -21,7 +21,11 @@ func TestMailConfig(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s.Host != "mail.hailam.vn" || s.Port != "587" || s.User != "vp" || s.Password != "mật khẩu " || from != (mail.Address{Name: "Văn phòng", Address: "vp@hailam.vn"}) {
+	if s.Host != "mail.hailam.vn" ||
+		s.Port != "587" ||
+		s.User != "vp" ||
+		s.Password != "mật khẩu " ||
+		from != (mail.Address{Name: "Văn phòng", Address: "vp@hailam.vn"}) {
 		t.Errorf("%+v, %v", s, from)
 	}
 	for _, wrong := range []struct {

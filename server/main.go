@@ -181,4 +181,6 @@ func loadConfigFile(r io.Reader) (kong.Resolver, error) {
 	}), nil
 }
 
-var errSetupFlagsMissing = errors.New("the data directory has no room yet, and there is no terminal to prompt on: pass --room, --secretary and --pin on the first start")
+var errSetupFlagsMissing = errors.New(
+	"the data directory has no room yet, and there is no terminal to prompt on: pass --room, --secretary and --pin on the first start",
+)

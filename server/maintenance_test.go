@@ -67,7 +67,9 @@ func TestBackupFailureIsReported(t *testing.T) {
 	waitForCondition(t, "the log line", func() bool {
 		var log struct{ Lines []protocol.LogEntry }
 		_, _ = secretary.call("GET", "/v1/server-log", nil, &log)
-		return slices.ContainsFunc(log.Lines, func(l protocol.LogEntry) bool { return strings.Contains(l.Message, "backups are not being made") })
+		return slices.ContainsFunc(log.Lines, func(l protocol.LogEntry) bool {
+			return strings.Contains(l.Message, "backups are not being made")
+		})
 	})
 	p.kill()
 	if n := strings.Count(p.stderr.String(), "reconnect the disk or share"); n != 1 {

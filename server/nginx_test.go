@@ -57,7 +57,11 @@ func newNginx(t *testing.T) *nginx {
 	n := &nginx{t: t, dir: t.TempDir(), port: freePortOnBothIPs(t)}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	n.failOnError(err)
-	template := &x509.Certificate{DNSNames: []string{"hop.example.vn"}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().AddDate(1, 0, 0)}
+	template := &x509.Certificate{
+		DNSNames:  []string{"hop.example.vn"},
+		NotBefore: time.Now().Add(-time.Hour),
+		NotAfter:  time.Now().AddDate(1, 0, 0),
+	}
 	cert, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	n.failOnError(err)
 	private, err := x509.MarshalPKCS8PrivateKey(key)
@@ -95,7 +99,10 @@ func (n *nginx) start(upstream string, edits ...string) {
 	n.writeFile("nginx.conf", []byte(nginxMainConfig))
 	cmd := exec.Command(nginxPath, "-p", n.dir, "-c", "nginx.conf", "-e", "error.log") //nolint:gosec,noctx // stopped below
 	n.failOnError(cmd.Start())
-	n.stop = sync.OnceFunc(func() { _ = cmd.Process.Signal(syscall.SIGTERM); _ = cmd.Wait() })
+	n.stop = sync.OnceFunc(func() {
+		_ = cmd.Process.Signal(syscall.SIGTERM)
+		_ = cmd.Wait()
+	})
 	n.t.Cleanup(n.stop)
 	waitUntil(n.t, "nginx", func() bool {
 		if log := n.readLog("error.log"); strings.Contains(log, "[emerg]") {
@@ -130,7 +137,10 @@ func (n *nginx) startServer(flags ...string) *process {
 // headers.
 func (n *nginx) checkLocalOnlyPathsAreDenied(paths ...string) {
 	n.t.Helper()
-	forge := func(r *http.Request) { r.Host = "localhost"; r.Header.Set("X-Forwarded-For", "127.0.0.1") }
+	forge := func(r *http.Request) {
+		r.Host = "localhost"
+		r.Header.Set("X-Forwarded-For", "127.0.0.1")
+	}
 	for _, path := range paths {
 		for _, edit := range []func(*http.Request){func(*http.Request) {}, func(r *http.Request) { r.Host = "localhost" }, forge} {
 			if status, _ := n.newClient("hop.example.vn").fetch(n.t, path, edit); status < 401 || status > 404 {
@@ -145,10 +155,25 @@ func (n *nginx) checkLocalOnlyPathsAreDenied(paths ...string) {
 func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	for i, c := range []meeting.Command{
-		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{
+				Person:   firstSecretaryID,
+				Member:   true,
+				Chairman: true,
+				Roles:    []meeting.Role{meeting.Chair, meeting.Secretary},
+			},
+		},
 		meeting.Publish{}, meeting.OpenSitting{}, meeting.SetItemState{Item: "i", To: meeting.Running},
-		meeting.PrepareVote{Item: "i", Vote: "v", Plan: meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}},
+		meeting.PrepareVote{Item: "i", Vote: "v", Plan: meeting.VotePlan{
+			Question: "Thông qua?",
+			Electors: meeting.Members,
+			Poll: poll.Poll{
+				Method:  poll.Approve,
+				Mode:    poll.Secret,
+				Options: poll.StandardAnswers(poll.AnswerSetLaw, false),
+				Rule:    rule,
+			},
+		}},
 		meeting.OpenVote{Item: "i", Vote: "v"},
 	} {
 		mustSubmitCommand(t, a, fmt.Sprint("vote-", i), c)
@@ -168,7 +193,12 @@ func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 		t.Fatal(err)
 	}
 	var answer protocol.CredentialResponse
-	status, _ := a.call("POST", "/v1/meetings/m/items/i/votes/v/credential", protocol.CredentialRequest{Blinded: request.BlindedToken()}, &answer)
+	status, _ := a.call(
+		"POST",
+		"/v1/meetings/m/items/i/votes/v/credential",
+		protocol.CredentialRequest{Blinded: request.BlindedToken()},
+		&answer,
+	)
 	signature, err := request.UnblindSignature(answer.Signature)
 	if err != nil {
 		t.Fatal("credential:", status, err)
@@ -212,7 +242,11 @@ func TestShippedNginxConfig(t *testing.T) {
 	if log := n.readLog("error.log"); !strings.Contains(log, "/v1/room") {
 		t.Errorf("other failures must be logged:\n%s", log)
 	}
-	for name, log := range map[string]string{"access": n.readLog("access.log"), "error": n.readLog("error.log"), "server": p.stderr.String()} {
+	for name, log := range map[string]string{
+		"access": n.readLog("access.log"),
+		"error":  n.readLog("error.log"),
+		"server": p.stderr.String(),
+	} {
 		if strings.Contains(log, "ballot") || strings.Contains(log, "proxy_set_header") {
 			t.Errorf("the %s log has:\n%s", name, log)
 		}
@@ -260,7 +294,10 @@ func TestNginxCannotReachTheSetupPage(t *testing.T) {
 			at := "127.0.0.1:" + freePortOnBothIPs(t)
 			go launchServer(t, t.TempDir(), "--first-page", "--listen", at, "--trusted-proxy", "127.0.0.2").wait()
 			local := &apiClient{http: http.DefaultClient, url: "http://" + at}
-			waitUntil(t, "the setup page", func() bool { status, _ := local.fetch(t, "/"); return status == http.StatusOK })
+			waitUntil(t, "the setup page", func() bool {
+				status, _ := local.fetch(t, "/")
+				return status == http.StatusOK
+			})
 			n.start(local.url, edits...)
 			n.checkLocalOnlyPathsAreDenied("/")
 		})

@@ -125,7 +125,11 @@ func (p *process) kill() {
 
 // wait waits for the server to exit.
 func (p *process) wait() {
-	p.once.Do(func() { _, _ = io.Copy(io.Discard, p.stdout); _ = p.cmd.Wait(); close(p.done) })
+	p.once.Do(func() {
+		_, _ = io.Copy(io.Discard, p.stdout)
+		_ = p.cmd.Wait()
+		close(p.done)
+	})
 	<-p.done
 }
 
@@ -315,7 +319,8 @@ func checkNoDataIsLostWhenServerIsKilled(t *testing.T) {
 	for id, answer := range acked {
 		again, status, err := a.runCommand(id, meeting.Describe{Description: meeting.Description{Title: "Họp lần " + id}})
 		if err != nil || status != 200 || again.Positions[0] != answer.Positions[0] || answer.Positions[0].Seq > seq {
-			t.Fatalf("%s: acknowledged at %+v, now %+v (%d, %v); the stream is at %d", id, answer.Positions, again.Positions, status, err, seq)
+			t.Fatalf("%s: acknowledged at %+v, now %+v (%d, %v); the stream is at %d",
+				id, answer.Positions, again.Positions, status, err, seq)
 		}
 	}
 	if status, err := a.call("GET", "/v1/meetings/m", nil, &view); status != 200 || view.Streams[0].Seq != seq {
@@ -345,7 +350,11 @@ func (b *stallingBody) Read(p []byte) (int, error) {
 func TestKillDuringUpload(t *testing.T) {
 	dir, p := newRoom(t)
 	a := p.signIn(firstSecretaryID, firstPIN)
-	body := &stallingBody{firstPart: bytes.NewReader(bytes.Repeat([]byte("%PDF-1.7 "), 100_000)), firstPartSent: make(chan struct{}), resumeReading: make(chan struct{})}
+	body := &stallingBody{
+		firstPart:     bytes.NewReader(bytes.Repeat([]byte("%PDF-1.7 "), 100_000)),
+		firstPartSent: make(chan struct{}),
+		resumeReading: make(chan struct{}),
+	}
 	ended := make(chan error, 1)
 	go func() {
 		status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", body, nil)

@@ -66,7 +66,9 @@ func (c *replayClient) call(request string, body json.RawMessage) (status int, r
 func (c *replayClient) writeAndRead(message json.RawMessage, isLast func(json.RawMessage) bool) error {
 	if c.socket == nil {
 		dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(c.room.Fingerprint))}
-		socket, response, err := dialer.Dial(strings.Replace(c.room.URL, "https", "wss", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + c.api.token}})
+		socket, response, err := dialer.Dial(strings.Replace(c.room.URL, "https", "wss", 1)+"/v1/socket", http.Header{
+			"Authorization": {"Bearer " + c.api.token},
+		})
 		noError(c.t, err)
 		c.t.Cleanup(func() {
 			_ = response.Body.Close()
@@ -88,7 +90,10 @@ func (c *replayClient) writeAndRead(message json.RawMessage, isLast func(json.Ra
 func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 	out := recording{At: at}
 	c := newReplayClient(t, room)
-	must := func(data []byte, err error) json.RawMessage { noError(t, err); return data }
+	must := func(data []byte, err error) json.RawMessage {
+		noError(t, err)
+		return data
+	}
 	call := func(request string, body json.RawMessage) {
 		status, response := c.call(request, body)
 		out.Exchanges = append(out.Exchanges, exchange{request, body, status, []json.RawMessage{response}})
@@ -112,23 +117,53 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 	send := func(stream string, body json.RawMessage) {
 		writeAndRead(protocol.Message{Type: protocol.TypeCommand, Stream: stream, Command: fmt.Sprint(len(out.Exchanges)), Body: body})
 	}
-	call("POST /v1/sessions", must(json.Marshal(protocol.SignInRequest{Person: firstSecretaryID, PIN: firstPIN, Device: protocol.Device{ID: "tablet"}})))
+	call("POST /v1/sessions", must(json.Marshal(protocol.SignInRequest{
+		Person: firstSecretaryID,
+		PIN:    firstPIN,
+		Device: protocol.Device{ID: "tablet"},
+	})))
 	state, err := room.Services().Registry.UnfilteredState(t.Context(), "m")
 	noError(t, err)
 	hash := state.Contents["i"].Documents[0].LatestVersion().Hash
-	for _, path := range []string{"me", "meetings", "meetings/m", "meetings/missing", "meetings/m/items/i/documents/" + hash + "/info", "meetings/m/search?q=hai",
-		"meetings/m/items/i/votes/open", "meetings/m/items/i/votes/secret", "meetings/m/items/i/votes/secret/ballots", "register", "notes"} {
+	for _, path := range []string{
+		"me",
+		"meetings",
+		"meetings/m",
+		"meetings/missing",
+		"meetings/m/items/i/documents/" + hash + "/info",
+		"meetings/m/search?q=hai",
+		"meetings/m/items/i/votes/open",
+		"meetings/m/items/i/votes/secret",
+		"meetings/m/items/i/votes/secret/ballots",
+		"register",
+		"notes",
+	} {
 		call("GET /v1/"+path, nil)
 	}
-	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "tablet", Program: "phonghop " + *releaseToRecord}
-	for _, stream := range []string{protocol.RoomStream, protocol.MeetingStream("m"), protocol.ItemStream("m", "i"), protocol.InkStream("m", "i", "d"), protocol.PrivateStream("m")} {
+	hello := protocol.Message{
+		Type:     protocol.TypeHello,
+		Version:  protocol.Version,
+		ClientID: "tablet",
+		Program:  "phonghop " + *releaseToRecord,
+	}
+	for _, stream := range []string{
+		protocol.RoomStream,
+		protocol.MeetingStream("m"),
+		protocol.ItemStream("m", "i"),
+		protocol.InkStream("m", "i", "d"),
+		protocol.PrivateStream("m"),
+	} {
 		hello.StreamPositions = append(hello.StreamPositions, protocol.Position{Stream: stream})
 	}
 	writeAndRead(hello)
 	note := textNoteStroke()
 	note.ID = "later"
 	send(protocol.PrivateStream("m"), must(meeting.EncodeCommand(meeting.AddStroke{Item: "i", Document: "d", Stroke: note})))
-	send(protocol.TasksStream(firstSecretaryID), must(task.EncodeCommand(task.Assign{Ref: task.Ref{Task: "later"}, Description: "Lập dự toán", Assignee: task.Party{Person: firstSecretaryID}})))
+	send(protocol.TasksStream(firstSecretaryID), must(task.EncodeCommand(task.Assign{
+		Ref:         task.Ref{Task: "later"},
+		Description: "Lập dự toán",
+		Assignee:    task.Party{Person: firstSecretaryID},
+	})))
 	for _, command := range []meeting.Command{
 		meeting.RecordPresence{People: []meeting.PersonID{firstSecretaryID}, As: attendance.Present},
 		meeting.GivePresenter{Item: "i", To: firstSecretaryID},

@@ -52,7 +52,10 @@ var vietnameseRestoreErrors = []struct {
 	err  error
 	text string
 }{
-	{backup.ErrTargetExists, "Thư mục dữ liệu không trống, có thể vì máy chủ đã chạy một lần. Hãy chuyển thư mục đó đi nơi khác, hoặc chọn thư mục trống."},
+	{
+		backup.ErrTargetExists,
+		"Thư mục dữ liệu không trống, có thể vì máy chủ đã chạy một lần. Hãy chuyển thư mục đó đi nơi khác, hoặc chọn thư mục trống.",
+	},
 	{backup.ErrKeyRequired, "Cần khóa trên phiếu khôi phục. Hãy nhập khóa khi được hỏi, hoặc dùng --recovery-key."},
 	{backup.ErrMalformedKey, "Khóa khôi phục chưa đúng. Khóa bắt đầu bằng AGE-SECRET-KEY-1; hãy dò lại từng ký tự."},
 	{backup.ErrWrongKey, "Khóa này không mở được bản sao lưu này. Hãy so số hiệu khóa trên phiếu khôi phục."},
@@ -60,7 +63,10 @@ var vietnameseRestoreErrors = []struct {
 	{backup.ErrDamaged, "Bản sao lưu bị hỏng. Hãy chọn tệp .json của một bản cũ hơn."},
 	{backup.ErrPreReleaseFormat, "Bản sao lưu do một phiên bản thử nghiệm tạo ra; phiên bản này không đọc được."},
 	{backup.ErrNoBackup, "Thư mục này không có bản sao lưu nào, hoặc không có bản nào dùng khóa này."},
-	{backup.ErrSeveralServers, "Thư mục này có bản sao lưu của nhiều máy chủ, hoặc của trước và sau một lần khôi phục. Hãy chọn một trong các thư mục dưới đây (giờ ghi theo UTC)."},
+	{
+		backup.ErrSeveralServers,
+		"Thư mục này có bản sao lưu của nhiều máy chủ, hoặc của trước và sau một lần khôi phục. Hãy chọn một trong các thư mục dưới đây (giờ ghi theo UTC).",
+	},
 	{fs.ErrNotExist, "Không tìm thấy tệp hoặc thư mục. Hãy kiểm tra đường dẫn và ổ đĩa."},
 	{fs.ErrPermission, "Không đủ quyền. Hãy chạy lại với quyền quản trị của máy."},
 	{nil, "Không khôi phục được."},
@@ -144,20 +150,33 @@ func (c restoreCommand) askForConfirmation(out io.Writer) error {
 func (c restoreCommand) describeBackup(b *backup.Backup, locked bool, now time.Time) string {
 	result := c.say("%s còn nguyên vẹn.\n", "%s is intact.\n", b.Path)
 	if locked {
-		result = c.say("%s khớp với bảng kê của nó. Vì không có khóa khôi phục (%s) nên chưa giải mã và chưa kiểm tra nguồn gốc.\n",
-			"%s matches its manifest. Without the recovery key (%s) it was not decrypted, and its origin is not checked.\n", b.Path, b.KeyID)
+		result = c.say(
+			"%s khớp với bảng kê của nó. Vì không có khóa khôi phục (%s) nên chưa giải mã và chưa kiểm tra nguồn gốc.\n",
+			"%s matches its manifest. Without the recovery key (%s) it was not decrypted, and its origin is not checked.\n",
+			b.Path,
+			b.KeyID,
+		)
 	} else if skipped := b.SkippedDocuments; len(skipped) > 0 {
-		result = c.say("%s còn nguyên vẹn, trừ %d tài liệu cần tải lên lại:\n  %s\n",
-			"%s is intact except for %d documents, which must be uploaded again:\n  %s\n", b.Path, len(skipped), strings.Join(skipped, "\n  "))
+		result = c.say(
+			"%s còn nguyên vẹn, trừ %d tài liệu cần tải lên lại:\n  %s\n",
+			"%s is intact except for %d documents, which must be uploaded again:\n  %s\n",
+			b.Path,
+			len(skipped),
+			strings.Join(skipped, "\n  "),
+		)
 	}
 	made := b.Created.In(workday.VietnamTimeZone).Format(c.say("15:04 ngày 02/01/2006", "2006-01-02 15:04 -07:00"))
-	return result + c.say("Bản này được tạo lúc %s, cách đây %s.\n", "It was made at %s. Its age is %s.\n", made, c.formatAge(now.Sub(b.Created)))
+	return result +
+		c.say("Bản này được tạo lúc %s, cách đây %s.\n", "It was made at %s. Its age is %s.\n", made, c.formatAge(now.Sub(b.Created)))
 }
 
 func (c restoreCommand) formatAge(d time.Duration) string {
 	switch {
 	case d < -time.Minute:
-		return c.say("bao lâu thì không rõ, vì đó là giờ trong tương lai: hãy kiểm tra đồng hồ", "unknown, because that is in the future: check the clock")
+		return c.say(
+			"bao lâu thì không rõ, vì đó là giờ trong tương lai: hãy kiểm tra đồng hồ",
+			"unknown, because that is in the future: check the clock",
+		)
 	case d < 2*time.Hour:
 		return c.say("%d phút", "%d minutes", d/time.Minute)
 	case d < 48*time.Hour:

@@ -46,7 +46,12 @@ func newRoomWithSecrets(t *testing.T) (dir, totpSecret string, secrets []string)
 	dir, p := newRoom(t)
 	admin := &apiClient{http: p.anonymousClient(), url: p.url}
 	request := protocol.SignInRequest{
-		Person: firstSecretaryID, Device: protocol.Device{ID: "d"}, PIN: firstPIN, NewPIN: adminPassword, SecondFactor: true}
+		Person:       firstSecretaryID,
+		Device:       protocol.Device{ID: "d"},
+		PIN:          firstPIN,
+		NewPIN:       adminPassword,
+		SecondFactor: true,
+	}
 	body, _ := json.Marshal(request)
 	response, err := admin.http.Post(admin.url+"/v1/sessions", "application/json", bytes.NewReader(body)) //nolint:noctx // the client has a timeout
 	if err != nil {
@@ -62,9 +67,20 @@ func newRoomWithSecrets(t *testing.T) (dir, totpSecret string, secrets []string)
 	}
 	var hooks protocol.Integrations
 	for path, settings := range map[string]any{
-		"/v1/mail":              protocol.MailSettings{Host: "127.0.0.1", Port: 1, From: "vp@ubnd.test", User: "vp", Password: secretMarker},
-		"/v1/identity-provider": protocol.IdentitySettings{LDAP: protocol.LDAPSettings{URL: "ldaps://127.0.0.1:1", User: "u", Password: secretMarker, BaseDN: "DC=test"}},
-		"/v1/webhooks/w":        protocol.WebhookSettings{URL: "https://127.0.0.1:1/" + secretMarker, Events: []protocol.WebhookEventType{protocol.EventMeetingPublished}},
+		"/v1/mail": protocol.MailSettings{
+			Host:     "127.0.0.1",
+			Port:     1,
+			From:     "vp@ubnd.test",
+			User:     "vp",
+			Password: secretMarker,
+		},
+		"/v1/identity-provider": protocol.IdentitySettings{
+			LDAP: protocol.LDAPSettings{URL: "ldaps://127.0.0.1:1", User: "u", Password: secretMarker, BaseDN: "DC=test"},
+		},
+		"/v1/webhooks/w": protocol.WebhookSettings{
+			URL:    "https://127.0.0.1:1/" + secretMarker,
+			Events: []protocol.WebhookEventType{protocol.EventMeetingPublished},
+		},
 	} {
 		if status, err := admin.call("PUT", path, settings, &struct{ Secret *string }{&hooks.Secret}); status != http.StatusOK {
 			t.Fatal(path, status, err)
@@ -83,7 +99,11 @@ func (a *apiClient) checkSecretsWork(t *testing.T, totpSecret string) {
 	if status := a.signInWithTOTP(t, totpSecret, 1, protocol.SignInRequest{PIN: adminPassword}); status != http.StatusCreated {
 		t.Fatalf("the TOTP code is refused: status %d", status)
 	}
-	for path, want := range map[string]string{"/v1/mail": "vp@ubnd.test", "/v1/identity-provider": "DC=test", "/v1/integrations": secretMarker} {
+	for path, want := range map[string]string{
+		"/v1/mail":              "vp@ubnd.test",
+		"/v1/identity-provider": "DC=test",
+		"/v1/integrations":      secretMarker,
+	} {
 		var reply json.RawMessage
 		_, _ = a.call("GET", path, nil, &reply)
 		checkTextContains(t, string(reply), want)

@@ -115,7 +115,20 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 		return err
 	}
 	opt := app.Options{
-		ListenAddr: c.ListenAddr, PlainHTTPAddr: c.PlainHTTPAddr, MetricsAddr: c.MetricsAddr, HostNames: c.HostNames, CertFile: c.CertFile, KeyFile: c.KeyFile, ACME: issuer, ACMEListenAddr: c.acmeFlags.ChallengeAddr, AnnounceMDNS: c.MDNS, MailServer: sender, MailFrom: from, ReminderWebhook: hook, ProgramVersion: programVersion(), Log: log,
+		ListenAddr:      c.ListenAddr,
+		PlainHTTPAddr:   c.PlainHTTPAddr,
+		MetricsAddr:     c.MetricsAddr,
+		HostNames:       c.HostNames,
+		CertFile:        c.CertFile,
+		KeyFile:         c.KeyFile,
+		ACME:            issuer,
+		ACMEListenAddr:  c.acmeFlags.ChallengeAddr,
+		AnnounceMDNS:    c.MDNS,
+		MailServer:      sender,
+		MailFrom:        from,
+		ReminderWebhook: hook,
+		ProgramVersion:  programVersion(),
+		Log:             log,
 	}
 	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
 		return err
@@ -165,7 +178,9 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 		return runWithBackups(ctx, s, options.Backups)
 	}
 	if c.DatabaseURL != "" {
-		log.Info("scheduled backups are off for PostgreSQL; back up the database and the data folder yourself, see docs/admin/postgresql.md")
+		log.Info(
+			"scheduled backups are off for PostgreSQL; back up the database and the data folder yourself, see docs/admin/postgresql.md",
+		)
 	} else {
 		log.Warn("scheduled backups are turned off; run phonghop-server backup yourself, or set a folder with --backups")
 	}
@@ -177,7 +192,11 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 func (c serveCommand) setUpRoom(ctx context.Context, f *app.DataDir, options app.Options, out io.Writer) error {
 	if c.ServeSetupPage && (c.RoomName == "" || c.SecretaryName == "" || c.PIN == "") {
 		return app.RunSetupPage(ctx, f, options, func(url string) {
-			_, _ = fmt.Fprintf(out, "Chưa có phòng họp. Tại máy này, mở (no room yet; at this machine, open) %s\nHoặc chạy (or run): phonghop-server setup\n", url)
+			_, _ = fmt.Fprintf(
+				out,
+				"Chưa có phòng họp. Tại máy này, mở (no room yet; at this machine, open) %s\nHoặc chạy (or run): phonghop-server setup\n",
+				url,
+			)
 		})
 	}
 	first, err := promptFirstStart(app.RoomSetup{RoomName: c.RoomName, SecretaryName: c.SecretaryName, PIN: c.PIN}, out)
@@ -241,7 +260,10 @@ func promptPIN(out io.Writer, read func() (string, error)) (string, error) {
 		}
 		_, _ = fmt.Fprintln(out)
 		if account.ValidateSecret(pin) != nil && i == 0 {
-			_, _ = fmt.Fprintln(out, "Mã PIN cần ít nhất 6 chữ số và khó đoán, không phải 123456 hay 111111 (at least 6 digits, not a sequence or a repetition).")
+			_, _ = fmt.Fprintln(
+				out,
+				"Mã PIN cần ít nhất 6 chữ số và khó đoán, không phải 123456 hay 111111 (at least 6 digits, not a sequence or a repetition).",
+			)
 			return "", nil
 		}
 		typed[i] = pin
@@ -300,20 +322,32 @@ var errorHints = []struct {
 	{sqlite.ErrLocked, "another server uses this data folder: stop it, or give another folder"},
 	{sqlite.ErrForeignDatabase, "phonghop.db in this folder belongs to another program: use another folder"},
 	{sqlite.ErrNewerSchema, "a newer server has used this folder: update this program"},
-	{sqlite.ErrDamaged, "the database is damaged: move the data folder's contents away, and restore the last backup with phonghop-server restore"},
+	{
+		sqlite.ErrDamaged,
+		"the database is damaged: move the data folder's contents away, and restore the last backup with phonghop-server restore",
+	},
 	{postgres.ErrLocked, "another server is serving this room: stop it, or use another database"},
 	{postgres.ErrUnavailable, "check that PostgreSQL is running, and check the host, name, user and password in --database"},
 	{cluster.ErrNodeReplaced, "each server needs an address of its own for --cluster"},
-	{secretkey.ErrTooShort, "create one with openssl rand -hex 32, set it as PHONGHOP_SECRET_KEY on every node, and keep a copy with your backups"},
+	{
+		secretkey.ErrTooShort,
+		"create one with openssl rand -hex 32, set it as PHONGHOP_SECRET_KEY on every node, and keep a copy with your backups",
+	},
 	{postgres.ErrOtherSecretKey, "set PHONGHOP_SECRET_KEY as on the other nodes; if the key is lost, see docs/admin/secret-key.md"},
 	{postgres.ErrRoomExists, "choose a name, a port and a host name that no other room has"},
 	{postgres.ErrForeignDatabase, "create an empty database for the room, and give it with --database"},
-	{postgres.ErrOwnershipLost, "another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically"},
+	{
+		postgres.ErrOwnershipLost,
+		"another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically",
+	},
 	{postgres.ErrDataDirOfOtherDatabase, useOriginalStoresHint},
 	{app.ErrDocumentStoreMismatch, useOriginalStoresHint},
 	{s3.ErrRefused, "check that the bucket exists, and that the credentials may read, write, delete and list in it"},
-	{app.ErrNoDatabase, "this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder's contents away, " +
-		"and restore the last backup with phonghop-server restore. For a new room, use an empty folder"},
+	{
+		app.ErrNoDatabase,
+		"this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder's contents away, " +
+			"and restore the last backup with phonghop-server restore. For a new room, use an empty folder",
+	},
 	{backup.ErrKeyRequired, "give the key from the recovery sheet with --recovery-key, or run this command in a terminal"},
 	{backup.ErrDocumentDamaged, "to restore everything else, add --skip-damaged"},
 	{backup.ErrDamaged, "try an earlier backup: name its .json file"},

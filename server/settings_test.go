@@ -42,7 +42,8 @@ func TestClusterFlagsCheckedBeforeConnecting(t *testing.T) {
 		{"10.0.0.1:7443", "share", ":0", "as /srv/share"},
 		{"10.0.0.1:7443", "/srv/share", "nowhere", "listen on nowhere"},
 	} {
-		out, err := serverCommand(t, "serve", "--data", t.TempDir(), "--cluster", c.cluster, "--files", c.files, "--listen", c.listen).CombinedOutput()
+		out, err := serverCommand(t, "serve", "--data", t.TempDir(), "--cluster", c.cluster, "--files", c.files, "--listen", c.listen).
+			CombinedOutput()
 		if err == nil || !strings.Contains(string(out), c.want) {
 			t.Errorf("%+v: %v: %s", c, err, out)
 		}

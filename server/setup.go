@@ -24,7 +24,9 @@ type setupCommand struct {
 // PIN.
 const setupTimeout = time.Minute
 
-var errNotAwaitingSetup = errors.New("no server is waiting for setup at this address: either the room exists already, or the service is not running")
+var errNotAwaitingSetup = errors.New(
+	"no server is waiting for setup at this address: either the room exists already, or the service is not running",
+)
 
 // Run submits the setup form for an administrator who has only a terminal.
 func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
@@ -59,7 +61,10 @@ func (c setupCommand) send(ctx context.Context, method string, form url.Values) 
 	req.Header.Set("Accept", "text/plain")
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	// Do not follow redirects: a server that is already set up redirects to HTTPS.
-	client := http.Client{Transport: &http.Transport{}, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	client := http.Client{
+		Transport:     &http.Transport{},
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
 	defer client.CloseIdleConnections()
 	resp, err := client.Do(req)
 	if err != nil {

@@ -22,7 +22,10 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = cmd.Process.Kill(); _ = cmd.Wait() }()
+	defer func() {
+		_ = cmd.Process.Kill()
+		_ = cmd.Wait()
+	}()
 	lines := bufio.NewScanner(out)
 	after := func(mark string) string {
 		for lines.Scan() {
@@ -47,7 +50,8 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 		t.Errorf("different PINs: %d %s", status, page)
 	}
 	name := []string{"setup", "--at", at, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin"}
-	if output, err := serverCommand(t, append(name, "123456")...).CombinedOutput(); err == nil || !strings.Contains(string(output), "quá dễ đoán") {
+	if output, err := serverCommand(t, append(name, "123456")...).CombinedOutput(); err == nil ||
+		!strings.Contains(string(output), "quá dễ đoán") {
 		t.Errorf("a weak PIN: %v %s", err, output)
 	}
 	output, err := serverCommand(t, append(name, firstPIN)...).CombinedOutput()
@@ -66,7 +70,8 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 	p.signIn(firstSecretaryID, firstPIN)
 	wantHealthy(t, address, "the room is open")
 
-	if output, err := serverCommand(t, "setup", "--at", strings.Replace(address, "https:", "http:", 1)).CombinedOutput(); err == nil || !strings.Contains(string(output), "already") {
+	if output, err := serverCommand(t, "setup", "--at", strings.Replace(address, "https:", "http:", 1)).
+		CombinedOutput(); err == nil || !strings.Contains(string(output), "already") {
 		t.Errorf("a second time: %v %s", err, output)
 	}
 }

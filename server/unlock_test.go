@@ -16,7 +16,8 @@ import (
 func TestUnlockPrintsTemporaryPINWhileServerRuns(t *testing.T) {
 	t.Parallel()
 	dir, p := newRoom(t)
-	if output, err := serverCommand(t, "unlock", "--data", dir, "nobody").CombinedOutput(); err == nil || !strings.Contains(string(output), firstSecretaryID) {
+	if output, err := serverCommand(t, "unlock", "--data", dir, "nobody").
+		CombinedOutput(); err == nil || !strings.Contains(string(output), firstSecretaryID) {
 		t.Errorf("an unknown name: %v %s", err, output)
 	}
 	output, err := serverCommand(t, "unlock", "--data", dir, firstSecretary).CombinedOutput()

@@ -32,7 +32,8 @@ func (c verifyArchiveCommand) Run(ctx context.Context, out io.Writer) (err error
 	var text strings.Builder
 	fmt.Fprintf(&text, "%s\nchecked: %d files\n", report.Format, report.Files)
 	if report.Logs > 0 {
-		fmt.Fprintf(&text, "checked: %d events in %d logs, and %d electronic secret votes\n", report.Events, report.Logs, report.BallotLists)
+		fmt.Fprintf(&text, "checked: %d events in %d logs, and %d electronic secret votes\n",
+			report.Events, report.Logs, report.BallotLists)
 	}
 	for _, line := range report.Unchecked {
 		fmt.Fprintln(&text, "not checked:", line)
@@ -41,8 +42,12 @@ func (c verifyArchiveCommand) Run(ctx context.Context, out io.Writer) (err error
 		fmt.Fprintln(&text, "MISMATCH:", line)
 	}
 	if len(report.Problems) == 0 {
-		fmt.Fprintf(&text, "Các phần của tệp khớp nhau. The file is consistent.\nSHA-256 %s\n"+
-			"If the server's log has the same SHA-256 in a line \"export finished\", this is the file that the server wrote.\n", report.SHA256)
+		fmt.Fprintf(
+			&text,
+			"Các phần của tệp khớp nhau. The file is consistent.\nSHA-256 %s\n"+
+				"If the server's log has the same SHA-256 in a line \"export finished\", this is the file that the server wrote.\n",
+			report.SHA256,
+		)
 	} else {
 		fmt.Fprintln(&text, "Tệp có chỗ không khớp. The file has mismatches.")
 	}

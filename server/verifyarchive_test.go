@@ -31,7 +31,14 @@ func TestVerifyArchive(t *testing.T) {
 		code int
 		want string
 	}{
-		{whole, 0, fmt.Sprintf("1 events in 1 logs, and 0 electronic secret votes\nCác phần của tệp khớp nhau. The file is consistent.\nSHA-256 %x", sha256.Sum256(whole))},
+		{
+			whole,
+			0,
+			fmt.Sprintf(
+				"1 events in 1 logs, and 0 electronic secret votes\nCác phần của tệp khớp nhau. The file is consistent.\nSHA-256 %x",
+				sha256.Sum256(whole),
+			),
+		},
 		{write(2), 1, `MISMATCH: "tasks/events.jsonl" does not end`},
 		{whole[:len(whole)-30], 1, "export it again"},
 	} {

@@ -66,7 +66,12 @@ func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (result app
 	case c.DatabaseURL == "" && c.DataDir == "":
 		return result, errors.New("specify --data DIR or a backup file")
 	}
-	return app.Verify(ctx, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, c.RoomShortName, c.KnownHeads)
+	return app.Verify(
+		ctx,
+		app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL},
+		c.RoomShortName,
+		c.KnownHeads,
+	)
 }
 
 // verifyLogPrinter writes formatted output and remembers the first write error.
@@ -84,7 +89,13 @@ func (p *verifyLogPrinter) printLine(format string, args ...any) {
 
 func (p *verifyLogPrinter) printHashChainReport(name string, c codec.HashChainReport) {
 	if b := c.FirstBreak; b != nil {
-		p.printLine("%s: line %d was modified, or an earlier line is missing: %s, %s\n", name, b.Index, b.Description, b.At.Format("2006-01-02 15:04:05 MST"))
+		p.printLine(
+			"%s: line %d was modified, or an earlier line is missing: %s, %s\n",
+			name,
+			b.Index,
+			b.Description,
+			b.At.Format("2006-01-02 15:04:05 MST"),
+		)
 		return
 	}
 	if c.EntryCount == 0 {
@@ -100,7 +111,14 @@ func (p *verifyLogPrinter) printHashChainReport(name string, c codec.HashChainRe
 const maxPrintedProblems = 50
 
 func (p *verifyLogPrinter) printReport(r verifylog.Report) {
-	p.printLine("compared with the log: %d snapshots, %d list rows, %d records, %d ballot lists, %d files\n", r.Snapshots, r.ListRows, r.Records, r.BallotLists, r.Files)
+	p.printLine(
+		"compared with the log: %d snapshots, %d list rows, %d records, %d ballot lists, %d files\n",
+		r.Snapshots,
+		r.ListRows,
+		r.Records,
+		r.BallotLists,
+		r.Files,
+	)
 	for _, what := range r.Unchecked {
 		p.printLine("not checked: %s\n", what)
 	}

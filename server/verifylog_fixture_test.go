@@ -57,8 +57,19 @@ func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 	f.writePrivateNotes()
 	f.createTasks()
 	f.numberInvitation(hash)
-	for _, name := range []string{editedPassagesKey, kvstore.TemplateKeyPrefix + "minutes", kvstore.TemplateKeyPrefix + "dropped", "calendar/" + firstSecretaryID} {
-		noError(t, f.KV.Put(t.Context(), kvstore.File{Name: name, Title: "Mẫu", By: firstSecretaryID, At: time.Now(), Data: []byte("cấp 2 tỷ")}))
+	for _, name := range []string{
+		editedPassagesKey,
+		kvstore.TemplateKeyPrefix + "minutes",
+		kvstore.TemplateKeyPrefix + "dropped",
+		"calendar/" + firstSecretaryID,
+	} {
+		noError(t, f.KV.Put(t.Context(), kvstore.File{
+			Name:  name,
+			Title: "Mẫu",
+			By:    firstSecretaryID,
+			At:    time.Now(),
+			Data:  []byte("cấp 2 tỷ"),
+		}))
 	}
 	noError(t, f.KV.Delete(t.Context(), kvstore.TemplateKeyPrefix+"dropped"))
 	noError(t, f.Close())
@@ -85,8 +96,11 @@ func putDocument(t *testing.T, location app.RoomStorageLocation) (hash string) {
 		store.PutDocument(ctx, document.Record{Hash: pdf.Hash, SizeBytes: pdf.SizeBytes, Info: info}),
 		store.PutUploader(ctx, pdf.Hash, firstSecretaryID),
 		store.PutOriginal(ctx, pdf.Hash, document.OriginalFile{Hash: docx.Hash, Name: "a.docx", SizeBytes: docx.SizeBytes}),
-		store.PutText(ctx, pdf.Hash, 1, text("hai")), store.PutText(ctx, pdf.Hash, 2, text("chín")),
-		store.PutDocument(ctx, document.Record{Hash: docx.Hash, Info: info}), store.PutText(ctx, docx.Hash, 1, text("xóa")), store.DeleteDocument(ctx, docx.Hash),
+		store.PutText(ctx, pdf.Hash, 1, text("hai")),
+		store.PutText(ctx, pdf.Hash, 2, text("chín")),
+		store.PutDocument(ctx, document.Record{Hash: docx.Hash, Info: info}),
+		store.PutText(ctx, docx.Hash, 1, text("xóa")),
+		store.DeleteDocument(ctx, docx.Hash),
 		db.Close(),
 	))
 	return pdf.Hash
@@ -126,7 +140,10 @@ func (f *verifyLogFixture) mustDo(commands ...meeting.Command) {
 	for _, c := range commands {
 		answer := make(chan engine.CommandResult, 1)
 		noError(f.t, f.Registry.Submit(f.t.Context(), "m", engine.Command{
-			Key: f.nextCommandKey(), Actor: meeting.Actor{Person: firstSecretaryID}, Payload: c, OnResult: func(r engine.CommandResult) { answer <- r },
+			Key:      f.nextCommandKey(),
+			Actor:    meeting.Actor{Person: firstSecretaryID},
+			Payload:  c,
+			OnResult: func(r engine.CommandResult) { answer <- r },
 		}))
 		if r := <-answer; r.Code != "" {
 			f.t.Fatal(c.Kind(), r)
@@ -148,7 +165,13 @@ func votePlan(mode poll.Mode) meeting.VotePlan {
 func (f *verifyLogFixture) runMeeting(hash string) {
 	f.mustDo(
 		meeting.Create{Description: meeting.Description{Title: "cấp 2 tỷ"}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Member: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{
+				Person: firstSecretaryID,
+				Member: true,
+				Roles:  []meeting.Role{meeting.Chair, meeting.Secretary},
+			},
+		},
 		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "cấp 2 tỷ"}},
 		meeting.AttachDocument{Item: "i", Document: "d", Title: "Tờ trình", Hash: hash, Name: "a.pdf"},
 		meeting.RequestSubmission{Item: "i", From: firstSecretaryID, Due: "2099-11-20"},
@@ -174,11 +197,25 @@ func (f *verifyLogFixture) numberInvitation(hash string) {
 	office := official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{})
 	noError(f.t, errors.Join(
 		f.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: office}),
-		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.SubmitOfficial{OfficialRef: ref, Version: 1, File: official.File{Hash: hash, Pages: 2, Bytes: 12}, TextDigest: hash,
-			Issuing: org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BB-UBND"},
-			Signers: official.Signers{Chair: official.Signer{Person: firstSecretaryID}}}),
-		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.ApproveOfficial{OfficialRef: ref, Version: 1, Hash: hash, TextDigest: hash}),
-		f.Registry.NumberOfficial(ctx, "m", firstSecretaryID, meeting.NumberOfficial{OfficialRef: ref, Version: 1, Number: official.Number{Serial: 7}}),
+		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.SubmitOfficial{
+			OfficialRef: ref,
+			Version:     1,
+			File:        official.File{Hash: hash, Pages: 2, Bytes: 12},
+			TextDigest:  hash,
+			Issuing:     org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BB-UBND"},
+			Signers:     official.Signers{Chair: official.Signer{Person: firstSecretaryID}},
+		}),
+		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.ApproveOfficial{
+			OfficialRef: ref,
+			Version:     1,
+			Hash:        hash,
+			TextDigest:  hash,
+		}),
+		f.Registry.NumberOfficial(ctx, "m", firstSecretaryID, meeting.NumberOfficial{
+			OfficialRef: ref,
+			Version:     1,
+			Number:      official.Number{Serial: 7},
+		}),
 	))
 }
 
@@ -223,7 +260,12 @@ func (f *verifyLogFixture) writePrivateNotes() {
 		cmds = append(cmds, meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: n%2 + 1}})
 	}
 	for _, cmd := range cmds {
-		_, err := f.Notes.Submit(f.t.Context(), privatenotes.Command{NotebookID: privatenotes.NotebookID{Person: firstSecretaryID, Meeting: "m"}, Client: "c", Command: f.nextCommandKey().CommandID, Payload: cmd})
+		_, err := f.Notes.Submit(f.t.Context(), privatenotes.Command{
+			NotebookID: privatenotes.NotebookID{Person: firstSecretaryID, Meeting: "m"},
+			Client:     "c",
+			Command:    f.nextCommandKey().CommandID,
+			Payload:    cmd,
+		})
 		noError(f.t, err)
 	}
 }
@@ -231,7 +273,12 @@ func (f *verifyLogFixture) writePrivateNotes() {
 // createTasks assigns enough tasks to one person that the server saves a snapshot of that person's task events.
 func (f *verifyLogFixture) createTasks() {
 	for n := range 300 {
-		send := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstSecretaryID}, Assignee: task.Party{Person: firstSecretaryID}}
+		send := task.Assign{
+			Ref:         task.Ref{Task: task.ID(fmt.Sprint("t", n))},
+			Description: "cấp 2 tỷ",
+			Assigner:    task.Party{Person: firstSecretaryID},
+			Assignee:    task.Party{Person: firstSecretaryID},
+		}
 		r, err := f.Registry.Tasks().Do(f.t.Context(), engine.TaskCommand{Key: f.nextCommandKey(), Payload: send})
 		if err != nil || r.Code != "" {
 			f.t.Fatal(r, err)

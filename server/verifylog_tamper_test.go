@@ -75,8 +75,16 @@ func tamperingTestCases(replace string) []tamperingTestCase {
 		snapshot("tasks/"+firstSecretaryID, "2 tỷ", "9 tỷ"),
 		{"UPDATE snapshot SET seq = seq + 5 WHERE stream = " + stream("item/m/i"), "the log has no event"},
 		{"UPDATE snapshot SET seq = 1 WHERE stream = " + stream("item/m/i"), `snapshot of "item/m/i"`},
-		{"INSERT INTO snapshot SELECT " + stream("task/t1") + ", 1, reducer_version, state FROM snapshot WHERE stream = " + stream("tasks/"+firstSecretaryID), `snapshot of "task/t1"`},
-		{fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s", stream("room"), engine.NewEventReplayer("room").ReducerVersion(), stream("meeting/m")), `snapshot of "room"`},
+		{
+			"INSERT INTO snapshot SELECT " + stream("task/t1") +
+				", 1, reducer_version, state FROM snapshot WHERE stream = " + stream("tasks/"+firstSecretaryID),
+			`snapshot of "task/t1"`,
+		},
+		{
+			fmt.Sprintf("INSERT INTO snapshot SELECT %s, 1, %d, state FROM snapshot WHERE stream = %s",
+				stream("room"), engine.NewEventReplayer("room").ReducerVersion(), stream("meeting/m")),
+			`snapshot of "room"`,
+		},
 		{nine("note_snapshot", "state"), "snapshot of the private notes"},
 		{nine("meeting_summary", "body"), `meeting list: "m"`},
 		{"UPDATE meeting_summary SET changed_at = 1", `meeting list: "m"`},
@@ -84,7 +92,10 @@ func tamperingTestCases(replace string) []tamperingTestCase {
 		{"INSERT INTO meeting_summary SELECT 'fake', changed_at, body FROM meeting_summary", `"fake" is not in the log`},
 		{nine("task", "body") + " WHERE id = 't1'", `task list: "t1"`},
 		{"UPDATE task SET due_date = '2030-01-01' WHERE id = 't1'", `task list: "t1"`},
-		{"INSERT INTO task SELECT 'fake', root_task, assigner, meeting, due_date, finished, changed_at, people, body FROM task WHERE id = 't1'", `"fake" is not in the log`},
+		{
+			"INSERT INTO task SELECT 'fake', root_task, assigner, meeting, due_date, finished, changed_at, people, body FROM task WHERE id = 't1'",
+			`"fake" is not in the log`,
+		},
 		{nine("kv_file", "data") + " WHERE name LIKE 'passages/%'", `"kv/passages/m/minutes/" differs`},
 		{nine("kv_file", "data") + " WHERE name LIKE 'template/%'", `"kv/template/minutes" differs`},
 		{"UPDATE kv_file SET by = 'other'", `"kv/passages/m/minutes/" differs`},
@@ -112,8 +123,11 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		tamperingTestCase{"INSERT INTO snapshot_chunk SELECT stream, reducer_version, seq, 0, x'7b' FROM snapshot", "cannot be decoded"},
 		tamperingTestCase{"DROP TABLE kv_file", "no such table"},
 		// Without the primary key, the table can have a duplicate row, and the server reads the first of the two.
-		tamperingTestCase{`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM kv_file UNION ALL SELECT name, title, by, at, data FROM kv_file;
-			DROP TABLE kv_file; ALTER TABLE twins RENAME TO kv_file`, `"kv/template/minutes" differs`},
+		tamperingTestCase{
+			`CREATE TABLE twins AS SELECT name, title, by, at, x'39' AS data FROM kv_file UNION ALL SELECT name, title, by, at, data FROM kv_file;
+			DROP TABLE kv_file; ALTER TABLE twins RENAME TO kv_file`,
+			`"kv/template/minutes" differs`,
+		},
 	) {
 		t.Run(c.sql, func(t *testing.T) {
 			dir := copyFolder(t, original)
@@ -125,7 +139,8 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		dir := copyFolder(t, original)
 		for _, statement := range []string{
 			"UPDATE snapshot SET state = CAST(' ' || CAST(state AS TEXT) AS BLOB)",
-			fmt.Sprintf("UPDATE snapshot SET reducer_version = reducer_version - 1, state = x'00' WHERE reducer_version = %d", meeting.ReducerVersion),
+			fmt.Sprintf("UPDATE snapshot SET reducer_version = reducer_version - 1, state = x'00' WHERE reducer_version = %d",
+				meeting.ReducerVersion),
 			fmt.Sprintf("UPDATE note_snapshot SET reducer_version = %d, state = x'00'", notes.ReducerVersion-1),
 			"DELETE FROM snapshot; DELETE FROM note_snapshot",
 		} {

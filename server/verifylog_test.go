@@ -27,10 +27,19 @@ func TestVerifyLog(t *testing.T) {
 	if code := run([]string{"backup", "--data", dir, file}, &bytes.Buffer{}, &bytes.Buffer{}); code != 0 {
 		t.Fatal("no backup")
 	}
-	if code, output := verify("--seen", heads[0], "--seen", heads[1], "--recovery-key", filepath.Join(dir, "backup-key", "recovery-key.txt"), file); code != 0 || strings.Count(output, "still begins with") != 2 {
+	if code, output := verify(
+		"--seen",
+		heads[0],
+		"--seen",
+		heads[1],
+		"--recovery-key",
+		filepath.Join(dir, "backup-key", "recovery-key.txt"),
+		file,
+	); code != 0 || strings.Count(output, "still begins with") != 2 {
 		t.Errorf("the backup: %d: %s", code, output)
 	}
-	if code, output := verify("--data", dir, "--seen", strings.Repeat("0", 64)); code != 1 || !strings.Contains(output, "NO log here has this head") {
+	if code, output := verify("--data", dir, "--seen", strings.Repeat("0", 64)); code != 1 ||
+		!strings.Contains(output, "NO log here has this head") {
 		t.Errorf("a head of another room: %d: %s", code, output)
 	}
 	p.kill()

@@ -43,7 +43,8 @@ func (c verifyVoteCommand) Run(out io.Writer) (err error) {
 		return fmt.Errorf("the ballot list is NOT valid: %w", err)
 	}
 	question, _ := text.CleanParagraphs(l.Question, 0, meeting.MaxQuestion)
-	_, err = fmt.Fprintf(out, "%s\n\nAll %d ballots are signed by the vote's key and counted once; %d people took part.\n\n", question, len(l.Ballots), l.Taken)
+	_, err = fmt.Fprintf(out, "%s\n\nAll %d ballots are signed by the vote's key and counted once; %d people took part.\n\n",
+		question, len(l.Ballots), l.Taken)
 	if err != nil {
 		return err
 	}
@@ -61,7 +62,14 @@ func (c verifyVoteCommand) Run(out io.Writer) (err error) {
 			return err
 		}
 	}
-	_, err = fmt.Fprintf(out, "\nverdict   %s %s (needed %d of %d)\nSHA-256   %s\n\nCompare the SHA-256 with the one that the meeting shows: only then is this the list of that vote.\n",
-		r.Verdict, r.Reason, r.Needed, r.Base, l.Digest)
+	_, err = fmt.Fprintf(
+		out,
+		"\nverdict   %s %s (needed %d of %d)\nSHA-256   %s\n\nCompare the SHA-256 with the one that the meeting shows: only then is this the list of that vote.\n",
+		r.Verdict,
+		r.Reason,
+		r.Needed,
+		r.Base,
+		l.Digest,
+	)
 	return err
 }

@@ -26,9 +26,14 @@ func secretBallotList(t *testing.T) protocol.BallotList {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := protocol.BallotList{Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?\x1b[2J", Taken: 1,
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false)},
-		Roll: poll.VoterRoll{Members: []poll.PersonID{"an"}, Voters: []poll.PersonID{"an"}}}
+	l := protocol.BallotList{
+		Format:   protocol.BallotFormat,
+		Vote:     "m/i/v",
+		Question: "Thông qua?\x1b[2J",
+		Taken:    1,
+		Poll:     poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false)},
+		Roll:     poll.VoterRoll{Members: []poll.PersonID{"an"}, Voters: []poll.PersonID{"an"}},
+	}
 	l.Poll.Rule, _ = poll.BuiltinRule(poll.RuleSetCommittee)
 	if l.Key, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {
 		t.Fatal(err)
@@ -77,7 +82,12 @@ func TestVerifyVote(t *testing.T) {
 	if data, err = json.Marshal(l); err != nil {
 		t.Fatal(err)
 	}
-	for name, content := range map[string][]byte{"forged": data, "text": []byte("no list"), "empty": nil, "other": []byte(`{"format":"x"}`)} {
+	for name, content := range map[string][]byte{
+		"forged": data,
+		"text":   []byte("no list"),
+		"empty":  nil,
+		"other":  []byte(`{"format":"x"}`),
+	} {
 		if code, out, errOut := runVerifyVote(t, content); code == 0 || errOut == "" {
 			t.Errorf("%s: %d %q", name, code, out)
 		}

@@ -88,7 +88,10 @@ func TestEveryIconHasStrokes(t *testing.T) {
 }
 
 func TestFlattenPath(t *testing.T) {
-	last := func(s []Stroke) Point { l := s[len(s)-1]; return l[len(l)-1] }
+	last := func(s []Stroke) Point {
+		l := s[len(s)-1]
+		return l[len(l)-1]
+	}
 	for _, c := range []struct {
 		data    string
 		strokes int

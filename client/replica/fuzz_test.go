@@ -15,11 +15,19 @@ import (
 func callAllMethods(t *testing.T, r *replica.Replica) {
 	place := meeting.PageRef{Document: "d1", Page: 2}
 	for i, c := range []meeting.Command{
-		meeting.ShowPage{Item: "i1", PageRef: place}, meeting.RecallFollowers{Item: "i1"}, meeting.RequestPresenter{Item: "i1"},
-		meeting.SetItemState{Item: "i1", To: meeting.Running}, meeting.SetItemState{Item: "i1", To: meeting.Done},
-		meeting.OpenSitting{}, meeting.EndSitting{}, meeting.Publish{}, meeting.RemoveParticipant{Person: "head"},
-		meeting.SetAudience{ID: "i1", Restricted: true}, meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("b"), Name: "b", Pages: 1, Bytes: 1},
-		meeting.RemoveDocument{Item: "i1", Document: "d1"}, meeting.Close{},
+		meeting.ShowPage{Item: "i1", PageRef: place},
+		meeting.RecallFollowers{Item: "i1"},
+		meeting.RequestPresenter{Item: "i1"},
+		meeting.SetItemState{Item: "i1", To: meeting.Running},
+		meeting.SetItemState{Item: "i1", To: meeting.Done},
+		meeting.OpenSitting{},
+		meeting.EndSitting{},
+		meeting.Publish{},
+		meeting.RemoveParticipant{Person: "head"},
+		meeting.SetAudience{ID: "i1", Restricted: true},
+		meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("b"), Name: "b", Pages: 1, Bytes: 1},
+		meeting.RemoveDocument{Item: "i1", Document: "d1"},
+		meeting.Close{},
 	} {
 		_ = r.CheckCommand(noon, "m1", c) // a refusal is fine
 		_, err := r.Submit(noon, string(rune('a'+i)), "meeting/m1", c)
@@ -97,10 +105,15 @@ func FuzzReceive(f *testing.F) {
 		return out
 	}
 	f.Add(line(pageShownMessage(4, 2, "k1", "member"), protocol.Message{Type: protocol.TypeCommandDone, Command: "k1"}))
-	f.Add(line(snapshotMessage("meeting/m1", "e", 9, newRunningMeetingState()), snapshotMessage("item/m1/i1", "e", 9, newRunningItemContent())))
+	f.Add(line(
+		snapshotMessage("meeting/m1", "e", 9, newRunningMeetingState()),
+		snapshotMessage("item/m1/i1", "e", 9, newRunningItemContent()),
+	))
 	f.Add(line(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: "meeting/m1", Code: "not_found"}))
 	f.Add([]byte(`{"type":"event","stream":"meeting/m1","seq":6,"body":{"kind":"item.moved","v":1,"data":{"id":"i1","before":"i1"}}}`))
-	f.Add([]byte(`{"type":"stream","stream":"meeting/m1","epoch":"e","seq":9,"snapshot":{"phase":"open","agenda":["i1","i1"],"current":"i9","presiding":"x"}}`))
+	f.Add(
+		[]byte(`{"type":"stream","stream":"meeting/m1","epoch":"e","seq":9,"snapshot":{"phase":"open","agenda":["i1","i1"],"current":"i9","presiding":"x"}}`),
+	)
 	f.Add([]byte(`{"type":"stream","stream":"item/m1/i1","seq":1,"snapshot":{"documents":[{"id":"d1"}],"presenter":"member"}}`))
 	f.Add([]byte(`{"type":"refused","command":"k1"}` + "\n" + `{"type":"presence","stream":"room","body":{"kind":"meeting_list_changed"}}`))
 	f.Fuzz(func(t *testing.T, data []byte) {

@@ -63,8 +63,10 @@ func newInkServer(t *testing.T) *inkServer {
 func (d *inkServer) appendEvent(stream, by, id string, body []byte) {
 	seq := uint64(len(d.eventsByStream[stream]) + 1)
 	d.eventsByStream[stream] = append(d.eventsByStream[stream], protocol.Event{Seq: seq, Command: id, At: midday, By: by, Body: body})
-	d.positionsByCommandID[id] = append(slices.DeleteFunc(d.positionsByCommandID[id], func(p protocol.Position) bool { return p.Stream == stream }),
-		protocol.Position{Stream: stream, Epoch: testEpoch, Seq: seq})
+	d.positionsByCommandID[id] = append(
+		slices.DeleteFunc(d.positionsByCommandID[id], func(p protocol.Position) bool { return p.Stream == stream }),
+		protocol.Position{Stream: stream, Epoch: testEpoch, Seq: seq},
+	)
 }
 
 // execute executes a command on the meeting.
@@ -96,7 +98,12 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 		for _, at := range m.StreamPositions {
 			name, _ := protocol.ParseStream(at.Stream)
 			if name.Kind == meeting.StreamInk && d.state.Layers[testLayer].Hidden && !d.state.MayChair(meeting.PersonID(person)) {
-				out = append(out, protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: "hidden", Snapshot: json.RawMessage(`{"hidden":true}`)})
+				out = append(out, protocol.Message{
+					Type:     protocol.TypeStream,
+					Stream:   at.Stream,
+					Epoch:    "hidden",
+					Snapshot: json.RawMessage(`{"hidden":true}`),
+				})
 				continue
 			}
 			out = append(out, d.streamMessage(at))
@@ -124,10 +131,22 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 		}
 		for s, l := range d.eventsByStream {
 			for _, e := range l[before[s]:] {
-				out = append(out, protocol.Message{Type: protocol.TypeEvent, Stream: s, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
+				out = append(out, protocol.Message{
+					Type:    protocol.TypeEvent,
+					Stream:  s,
+					Seq:     e.Seq,
+					Command: e.Command,
+					At:      e.At,
+					By:      e.By,
+					Body:    e.Body,
+				})
 			}
 		}
-		out = append(out, protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, PositionsAfterCommand: d.positionsByCommandID[m.Command]})
+		out = append(out, protocol.Message{
+			Type:                  protocol.TypeCommandDone,
+			Command:               m.Command,
+			PositionsAfterCommand: d.positionsByCommandID[m.Command],
+		})
 	}
 	return out
 }
@@ -247,8 +266,11 @@ func (tab *tablet) addStroke(stream, id string) {
 	if err != nil {
 		tab.t.Fatal(err)
 	}
-	e, err := tab.Submit(midday, "k-"+id, stream, meeting.AddStroke{Item: "i1", Document: "d1",
-		Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}})
+	e, err := tab.Submit(midday, "k-"+id, stream, meeting.AddStroke{
+		Item:     "i1",
+		Document: "d1",
+		Stroke:   ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed},
+	})
 	if err != nil {
 		tab.t.Fatal(err)
 	}

@@ -31,7 +31,11 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	if code := d.execute("an", "other", meeting.OpenInk{Item: "i1"}); code != "" {
 		t.Fatal(code)
 	}
-	code := d.execute("binh", "other2", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].StrokesOnPage(0)[0]})
+	code := d.execute("binh", "other2", meeting.AddStroke{
+		Item:     "i1",
+		Document: "d1",
+		Stroke:   d.state.Layers[testLayer].StrokesOnPage(0)[0],
+	})
 	if code != string(meeting.IDAlreadyUsed) {
 		t.Fatal(code)
 	}
@@ -41,7 +45,12 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 		t.Fatal(code)
 	}
 	// The first of the two pending commands reached the server before the disconnect.
-	x.server.handle("an", protocol.Message{Type: protocol.TypeCommand, Command: "k-s2", Stream: layerStream, Body: pendingCommandBody(t, x, 0)})
+	x.server.handle("an", protocol.Message{
+		Type:    protocol.TypeCommand,
+		Command: "k-s2",
+		Stream:  layerStream,
+		Body:    pendingCommandBody(t, x, 0),
+	})
 	x.connect()
 	x.wantLayer("s1", "b1", "s2", "s3")
 	if got := strokeIDs(d.state.Layers[testLayer]); !slices.Equal(got, []string{"s1", "b1", "s2", "s3"}) || x.PendingCount() != 0 {
@@ -78,7 +87,15 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 		t.Helper()
 		for _, e := range d.eventsByStream[layerStream][told:] {
 			for _, y := range to {
-				y.receive(protocol.Message{Type: protocol.TypeEvent, Stream: layerStream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
+				y.receive(protocol.Message{
+					Type:    protocol.TypeEvent,
+					Stream:  layerStream,
+					Seq:     e.Seq,
+					Command: e.Command,
+					At:      e.At,
+					By:      e.By,
+					Body:    e.Body,
+				})
 			}
 		}
 		told = len(d.eventsByStream[layerStream])
@@ -128,7 +145,11 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 	x.receive(protocol.Message{Type: protocol.TypeEvent, Stream: layerStream, Seq: 1, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 	x.wantLayer("s1")
 	// The server refuses the command, and the replica reports the refusal.
-	_, err := x.Submit(midday, "k-no", layerStream, meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].StrokesOnPage(0)[0]})
+	_, err := x.Submit(midday, "k-no", layerStream, meeting.AddStroke{
+		Item:     "i1",
+		Document: "d1",
+		Stroke:   d.state.Layers[testLayer].StrokesOnPage(0)[0],
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +162,15 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 		t.Fatal(code)
 	}
 	for _, e := range d.eventsByStream["meeting/m1"][before:] {
-		x.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
+		x.receive(protocol.Message{
+			Type:    protocol.TypeEvent,
+			Stream:  "meeting/m1",
+			Seq:     e.Seq,
+			Command: e.Command,
+			At:      e.At,
+			By:      e.By,
+			Body:    e.Body,
+		})
 	}
 	x.wantLayer()
 	if _, held := x.Position(layerStream); held {
@@ -252,7 +281,10 @@ func TestNewReadingPositionReplacesPendingOne(t *testing.T) {
 		return e
 	}
 	at := func(document string, page int) meeting.SaveReadingPosition {
-		return meeting.SaveReadingPosition{Item: "i1", PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Version: 1, Page: page}}
+		return meeting.SaveReadingPosition{
+			Item:    "i1",
+			PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Version: 1, Page: page},
+		}
 	}
 	submit("a", at("d1", 3))
 	submit("b", at("d2", 5))

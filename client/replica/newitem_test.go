@@ -25,7 +25,15 @@ func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 	for name, news := range map[string]func(*client){
 		"as an event": func(c *client) {
 			c.receive(snapshotMessage("meeting/m1", "e", 5, state))
-			c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 6, Command: "k0", At: noon, By: "member", Body: added})
+			c.receive(protocol.Message{
+				Type:    protocol.TypeEvent,
+				Stream:  "meeting/m1",
+				Seq:     6,
+				Command: "k0",
+				At:      noon,
+				By:      "member",
+				Body:    added,
+			})
 		},
 		"in a snapshot": func(c *client) { c.receive(snapshotMessage("meeting/m1", "e", 6, meeting.Apply(state, events[0]))) },
 	} {
@@ -52,5 +60,13 @@ func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 }
 
 func attachDocumentCommand(to meeting.ItemID) meeting.Command {
-	return meeting.AttachDocument{Item: to, Document: "d-" + meeting.DocumentID(to), Title: "Tờ trình", Hash: fakeHash("b"), Name: "b.pdf", Pages: 2, Bytes: 9}
+	return meeting.AttachDocument{
+		Item:     to,
+		Document: "d-" + meeting.DocumentID(to),
+		Title:    "Tờ trình",
+		Hash:     fakeHash("b"),
+		Name:     "b.pdf",
+		Pages:    2,
+		Bytes:    9,
+	}
 }

@@ -73,7 +73,14 @@ func (r *Replica) Submit(localNow time.Time, commandID, stream string, c meeting
 	}
 	r.dropOlderReadingPosition(stream, c, &e)
 	body, err := meeting.EncodeCommand(c)
-	p := &pendingCommand{id: commandID, stream: stream, meetingID: name.Meeting, command: c, body: body, submittedAt: r.ServerTime(localNow)}
+	p := &pendingCommand{
+		id:          commandID,
+		stream:      stream,
+		meetingID:   name.Meeting,
+		command:     c,
+		body:        body,
+		submittedAt: r.ServerTime(localNow),
+	}
 	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}
@@ -314,7 +321,12 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 		r.predictNotesCommand(sub, p)
 		return
 	}
-	events, err := meeting.Decide(sub.predictedState, r.actor(), r.withRosterNames(sub.predictedState, p.command, p.submittedAt), p.submittedAt)
+	events, err := meeting.Decide(
+		sub.predictedState,
+		r.actor(),
+		r.withRosterNames(sub.predictedState, p.command, p.submittedAt),
+		p.submittedAt,
+	)
 	if err != nil {
 		return
 	}
@@ -347,7 +359,12 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 }
 
 func (r *Replica) actor() meeting.Actor {
-	return meeting.Actor{Person: r.options.Person, IsRoomSecretary: r.roster.People[r.options.Person].IsSecretary(), RemovedFromRoster: r.roster.RemovedPersonIDs, Roster: r.roster}
+	return meeting.Actor{
+		Person:            r.options.Person,
+		IsRoomSecretary:   r.roster.People[r.options.Person].IsSecretary(),
+		RemovedFromRoster: r.roster.RemovedPersonIDs,
+		Roster:            r.roster,
+	}
 }
 
 // withRosterNames returns c with the people's details filled in from the cached roster, as the server does when it

@@ -54,10 +54,16 @@ type savedStream struct {
 // ExportOutbox serializes the outbox for storage. The result has the completed commands whose effects are not saved
 // yet, followed by the pending commands.
 func (r *Replica) ExportOutbox() ([]byte, error) {
-	out := savedOutbox{FormatVersion: storageFormatVersion, Person: r.options.Person, Pending: make([]savedCommand, 0, len(r.completedCommands)+len(r.pendingCommands))}
+	out := savedOutbox{
+		FormatVersion: storageFormatVersion,
+		Person:        r.options.Person,
+		Pending:       make([]savedCommand, 0, len(r.completedCommands)+len(r.pendingCommands)),
+	}
 	free := max(0, MaxPendingCommands-len(r.pendingCommands)) // settled commands must not crowd out pending ones
 	for _, p := range slices.Concat(r.completedCommands[max(0, len(r.completedCommands)-free):], r.pendingCommands) {
-		out.Pending = append(out.Pending, savedCommand{p.id, p.stream, p.submittedAt, p.body, p.acked, p.positionsAfterCommand, p.reportedAsDone})
+		out.Pending = append(out.Pending, savedCommand{
+			p.id, p.stream, p.submittedAt, p.body, p.acked, p.positionsAfterCommand, p.reportedAsDone,
+		})
 	}
 	return json.Marshal(out)
 }
@@ -127,7 +133,16 @@ func (k savedCommand) decode() (*pendingCommand, error) {
 	if !ok || name.Meeting == "" && name.Kind != protocol.StreamTasks || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
 		return nil, fmt.Errorf("%w: command %q", ErrUnreadableSavedState, k.ID)
 	}
-	p := &pendingCommand{id: k.ID, stream: k.Stream, meetingID: name.Meeting, body: k.Body, submittedAt: k.At, acked: k.Acked, positionsAfterCommand: k.Positions, reportedAsDone: k.Acked && k.Completed}
+	p := &pendingCommand{
+		id:                    k.ID,
+		stream:                k.Stream,
+		meetingID:             name.Meeting,
+		body:                  k.Body,
+		submittedAt:           k.At,
+		acked:                 k.Acked,
+		positionsAfterCommand: k.Positions,
+		reportedAsDone:        k.Acked && k.Completed,
+	}
 	if name.Kind == protocol.StreamTasks {
 		if c, err := task.DecodeCommand(k.Body); err == nil {
 			p.command = c
@@ -239,8 +254,13 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 
 func (r *Replica) newSavedState() savedState {
 	return savedState{
-		FormatVersion: storageFormatVersion, ReducerVersions: [2]int{roster.ReducerVersion, meeting.ReducerVersion}, NotesReducerVersion: notes.ReducerVersion, TasksReducerVersion: task.ReducerVersion,
-		Person: r.options.Person, Room: r.roomID, Streams: []savedStream{},
+		FormatVersion:       storageFormatVersion,
+		ReducerVersions:     [2]int{roster.ReducerVersion, meeting.ReducerVersion},
+		NotesReducerVersion: notes.ReducerVersion,
+		TasksReducerVersion: task.ReducerVersion,
+		Person:              r.options.Person,
+		Room:                r.roomID,
+		Streams:             []savedStream{},
 	}
 }
 
@@ -264,7 +284,8 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 	trial := New(r.options) // import into a scratch replica, so that corrupt data has no effect
 	for _, k := range in.Streams {
 		name, _ := protocol.ParseStream(k.Stream)
-		if name.Kind == protocol.StreamPrivateNotes && in.NotesReducerVersion != notes.ReducerVersion || name.Kind == protocol.StreamTasks && in.TasksReducerVersion != task.ReducerVersion {
+		if name.Kind == protocol.StreamPrivateNotes && in.NotesReducerVersion != notes.ReducerVersion ||
+			name.Kind == protocol.StreamTasks && in.TasksReducerVersion != task.ReducerVersion {
 			continue
 		}
 		if err := trial.importStream(k); err != nil {

@@ -24,7 +24,11 @@ func (c *client) restart(state, outbox []byte) *client {
 }
 
 func doneMessage(command string, seq uint64) protocol.Message {
-	return protocol.Message{Type: protocol.TypeCommandDone, Command: command, PositionsAfterCommand: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: seq}}}
+	return protocol.Message{
+		Type:                  protocol.TypeCommandDone,
+		Command:               command,
+		PositionsAfterCommand: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: seq}},
+	}
 }
 
 // After an offline restart, the client shows the same state as before. It does not matter whether the state or the
@@ -198,7 +202,12 @@ func TestAcknowledgedCopyOfCommandWins(t *testing.T) {
 		}
 	}
 	next.HandleConnected(noon)
-	for _, m := range next.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"}).MessagesToSend {
+	for _, m := range next.receive(protocol.Message{
+		Type:   protocol.TypeWelcome,
+		Now:    noon,
+		Person: "member",
+		Room:   "room-1",
+	}).MessagesToSend {
 		if m.Type == protocol.TypeCommand {
 			t.Errorf("%s is sent again", m.Command)
 		}

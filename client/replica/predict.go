@@ -11,9 +11,11 @@ import (
 // the command is pending.
 func isPredictable(b meeting.Body) bool {
 	switch b.(type) {
-	case meeting.VotePosed, meeting.VoteOpened, meeting.VoteHeldOpen, meeting.VoteClosed, meeting.VoteCounted, meeting.VoteTallied, meeting.VoteAnnounced, meeting.VoteCorrected:
+	case meeting.VotePosed, meeting.VoteOpened, meeting.VoteHeldOpen, meeting.VoteClosed, meeting.VoteCounted,
+		meeting.VoteTallied, meeting.VoteAnnounced, meeting.VoteCorrected:
 		return false
-	case meeting.VotersReminded, meeting.InvitedReminded, meeting.SubmitterReminded, meeting.FollowersRecalled, meeting.ChairDisconnected, meeting.ChairReconnected:
+	case meeting.VotersReminded, meeting.InvitedReminded, meeting.SubmitterReminded, meeting.FollowersRecalled,
+		meeting.ChairDisconnected, meeting.ChairReconnected:
 		return false
 	case meeting.ConsultationSent, meeting.VoteAnnulled, meeting.ClockDoubted, meeting.ClockCorrected:
 		return false

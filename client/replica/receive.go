@@ -133,7 +133,13 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 
 // applyStreamMessage applies a message of type "stream", which is the server's response to a subscription. It returns
 // false if the message's events do not directly follow the last cached event.
-func (r *Replica) applyStreamMessage(name protocol.StreamName, streamSub *subscription, sub *meetingSubscription, m protocol.Message, effects *Effects) (bool, error) {
+func (r *Replica) applyStreamMessage(
+	name protocol.StreamName,
+	streamSub *subscription,
+	sub *meetingSubscription,
+	m protocol.Message,
+	effects *Effects,
+) (bool, error) {
 	if len(m.Snapshot) > 0 {
 		effects.ReplacedStreams = append(effects.ReplacedStreams, m.Stream)
 		if name.Kind == protocol.StreamTasks && streamSub.isRolledBack(m) {
@@ -208,7 +214,13 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 		if err != nil {
 			return protocolError("%s %d: %v", name, ev.Seq, err)
 		}
-		s = meeting.Apply(s, meeting.Event{Stream: name.Stream, By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body})
+		s = meeting.Apply(s, meeting.Event{
+			Stream: name.Stream,
+			By:     meeting.PersonID(ev.By),
+			For:    meeting.PersonID(ev.For),
+			At:     ev.At,
+			Body:   body,
+		})
 	}
 	sub.confirmedState = s
 	for _, ev := range events {

@@ -56,13 +56,18 @@ func newSubscribedClient(t testing.TB) *client {
 
 func newRunningMeetingState() meeting.State {
 	return meeting.State{
-		Description: meeting.Description{Title: "Phiên họp"}, Phase: meeting.Open, Presiding: "head", Current: "i1",
+		Description: meeting.Description{Title: "Phiên họp"},
+		Phase:       meeting.Open,
+		Presiding:   "head",
+		Current:     "i1",
 		People: map[meeting.PersonID]meeting.Participant{
 			"head":   {Person: "head", Name: "Chủ tịch", Roles: []meeting.Role{meeting.Chair}},
 			"member": {Person: "member", Name: "Ủy viên", Member: true},
 		},
-		Agenda:   []meeting.ItemID{"i1"},
-		Items:    map[meeting.ItemID]meeting.AgendaItem{"i1": {ID: "i1", Kind: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, State: meeting.Running}},
+		Agenda: []meeting.ItemID{"i1"},
+		Items: map[meeting.ItemID]meeting.AgendaItem{
+			"i1": {ID: "i1", Kind: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, State: meeting.Running},
+		},
 		Sittings: []meeting.Sitting{{Started: noon, Presided: []meeting.PersonID{"head"}}},
 	}
 }
@@ -116,9 +121,13 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 	for name, m := range map[string]protocol.Message{
 		"of another history": {Epoch: "other", Seq: 4, Events: []protocol.Event{{Seq: 4, At: noon, Body: body}}},
 		"after a gap":        {Epoch: "e", Seq: 5, Events: []protocol.Event{{Seq: 5, At: noon, Body: body}}},
-		"with a gap":         {Epoch: "e", Seq: 6, Events: []protocol.Event{{Seq: 4, At: noon, Body: body}, {Seq: 6, At: noon, Body: body}}},
-		"fewer than told":    {Epoch: "e", Seq: 9, Events: []protocol.Event{{Seq: 4, At: noon, Body: body}}},
-		"older than held":    {Epoch: "e", Seq: 2},
+		"with a gap": {
+			Epoch:  "e",
+			Seq:    6,
+			Events: []protocol.Event{{Seq: 4, At: noon, Body: body}, {Seq: 6, At: noon, Body: body}},
+		},
+		"fewer than told": {Epoch: "e", Seq: 9, Events: []protocol.Event{{Seq: 4, At: noon, Body: body}}},
+		"older than held": {Epoch: "e", Seq: 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newSubscribedClient(t)
@@ -128,7 +137,10 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 			m.Stream = "item/m1/i1"
 			e := c.receive(m)
 			want := protocol.Position{Stream: "item/m1/i1"}
-			if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.MessagesToSend[0].StreamPositions) != 1 || e.MessagesToSend[0].StreamPositions[0] != want {
+			if len(e.MessagesToSend) != 1 ||
+				e.MessagesToSend[0].Type != protocol.TypeSubscribe ||
+				len(e.MessagesToSend[0].StreamPositions) != 1 ||
+				e.MessagesToSend[0].StreamPositions[0] != want {
 				t.Fatalf("sent %+v", e.MessagesToSend)
 			}
 			if at, _ := c.Position("item/m1/i1"); at.Seq != 3 || c.presentedPage() != 0 {
@@ -143,7 +155,13 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 
 func TestDuplicateEventIsIgnored(t *testing.T) { // [R3]
 	c := newSubscribedClient(t)
-	recalled := protocol.Message{Type: protocol.TypeEvent, Stream: "item/m1/i1", Seq: 4, At: noon, Body: []byte(`{"kind":"followers.recalled","v":1}`)}
+	recalled := protocol.Message{
+		Type:   protocol.TypeEvent,
+		Stream: "item/m1/i1",
+		Seq:    4,
+		At:     noon,
+		Body:   []byte(`{"kind":"followers.recalled","v":1}`),
+	}
 	c.receive(recalled)
 	c.receive(recalled)
 	if s, _ := c.ConfirmedMeeting("m1"); s.Contents["i1"].RecallCount != 1 {
@@ -192,7 +210,11 @@ func TestConfirmedCommandDoesNotOverrideLaterEvents(t *testing.T) { // [C9]
 	if c.presentedPage() != 7 {
 		t.Errorf("page %d", c.presentedPage())
 	}
-	e := c.receive(protocol.Message{Type: protocol.TypeCommandDone, Command: "k1", PositionsAfterCommand: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
+	e := c.receive(protocol.Message{
+		Type:                  protocol.TypeCommandDone,
+		Command:               "k1",
+		PositionsAfterCommand: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}},
+	})
 	if len(e.DoneCommandIDs) != 1 || c.presentedPage() != 7 {
 		t.Errorf("done %v, page %d", e.DoneCommandIDs, c.presentedPage())
 	}
@@ -203,7 +225,11 @@ func TestCommandIsDoneOnlyAfterItsEvents(t *testing.T) { // [C9]
 	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
-	e := c.receive(protocol.Message{Type: protocol.TypeCommandDone, Command: "k1", PositionsAfterCommand: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
+	e := c.receive(protocol.Message{
+		Type:                  protocol.TypeCommandDone,
+		Command:               "k1",
+		PositionsAfterCommand: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}},
+	})
 	if len(e.DoneCommandIDs) != 0 || c.presentedPage() != 3 || !c.PendingCommands()[0].Acknowledged {
 		t.Fatalf("done %v, page %d, %+v", e.DoneCommandIDs, c.presentedPage(), c.PendingCommands())
 	}
@@ -224,7 +250,11 @@ func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 	if _, err := c.Submit(noon, "k1", "meeting/m9", meeting.Create{Description: meeting.Description{Title: "Họp"}}); err != nil {
 		t.Fatal(err)
 	}
-	e := c.receive(protocol.Message{Type: protocol.TypeCommandDone, Command: "k1", PositionsAfterCommand: []protocol.Position{{Stream: "meeting/m9", Epoch: "e", Seq: 2}}})
+	e := c.receive(protocol.Message{
+		Type:                  protocol.TypeCommandDone,
+		Command:               "k1",
+		PositionsAfterCommand: []protocol.Position{{Stream: "meeting/m9", Epoch: "e", Seq: 2}},
+	})
 	if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.DoneCommandIDs) != 0 {
 		t.Fatalf("sent %+v, done %v", e.MessagesToSend, e.DoneCommandIDs)
 	}
@@ -237,9 +267,17 @@ func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 func TestDeniedItemIsRetriedAfterSnapshot(t *testing.T) { // [A5]
 	c := newSubscribedClient(t)
 	c.receive(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
-	c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 9, At: noon, Body: []byte(`{"kind":"sitting.paused","v":1}`)})
+	c.receive(protocol.Message{
+		Type:   protocol.TypeEvent,
+		Stream: "meeting/m1",
+		Seq:    9,
+		At:     noon,
+		Body:   []byte(`{"kind":"sitting.paused","v":1}`),
+	})
 	e := c.receive(snapshotMessage("meeting/m1", "e", 9, newRunningMeetingState()))
-	if len(e.MessagesToSend) != 1 || len(e.MessagesToSend[0].StreamPositions) != 1 || e.MessagesToSend[0].StreamPositions[0].Stream != "item/m1/i1" {
+	if len(e.MessagesToSend) != 1 ||
+		len(e.MessagesToSend[0].StreamPositions) != 1 ||
+		e.MessagesToSend[0].StreamPositions[0].Stream != "item/m1/i1" {
 		t.Errorf("sent %+v", e.MessagesToSend)
 	}
 }
@@ -266,7 +304,9 @@ func TestSubmitRefusesWhatCannotBeSent(t *testing.T) { // [C2]
 	for name, err := range map[string]error{
 		"stream": errOf(c.Submit(noon, "k1", "room", showPageCommand(1))),
 		"id":     errOf(c.Submit(noon, "not an id", "meeting/m1", showPageCommand(1))),
-		"length": errOf(c.Submit(noon, "k1", "meeting/m1", meeting.Describe{Description: meeting.Description{Title: strings.Repeat("x", replica.MaxCommandSize)}})),
+		"length": errOf(c.Submit(noon, "k1", "meeting/m1", meeting.Describe{
+			Description: meeting.Description{Title: strings.Repeat("x", replica.MaxCommandSize)},
+		})),
 	} {
 		if !errors.Is(err, replica.ErrInvalidCommand) {
 			t.Errorf("%s: %v", name, err)
@@ -336,7 +376,12 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 		stream := protocol.MeetingStream(long("m", i))
 		c.receive(snapshotMessage(stream, strings.Repeat("e", 64), 1<<62, s))
 		for _, id := range s.Agenda {
-			c.receive(snapshotMessage(protocol.ItemStream(long("m", i), string(id)), strings.Repeat("e", 64), 1<<62, newRunningItemContent()))
+			c.receive(snapshotMessage(
+				protocol.ItemStream(long("m", i), string(id)),
+				strings.Repeat("e", 64),
+				1<<62,
+				newRunningItemContent(),
+			))
 		}
 	}
 	c.HandleDisconnected()
@@ -382,7 +427,9 @@ func TestLargestMeetingLeavesStreamsForTheItemOnScreen(t *testing.T) { // [S7]
 		record(c.PreferItem("m1", id))
 		for _, item := range []string{"i1", string(id)} {
 			notes := protocol.NameOf("m1", meeting.SecretariatStream(meeting.ItemID(item))).String()
-			if !subscribed[protocol.NameOf("m1", meeting.ScriptStream(meeting.ItemID(item))).String()] || !subscribed[notes] || len(subscribed) > protocol.MaxStreams-10 {
+			if !subscribed[protocol.NameOf("m1", meeting.ScriptStream(meeting.ItemID(item))).String()] ||
+				!subscribed[notes] ||
+				len(subscribed) > protocol.MaxStreams-10 {
 				t.Fatalf("with %s on screen, %s lacks a stream, or %d streams are too many", id, item, len(subscribed))
 			}
 		}

@@ -207,7 +207,12 @@ type meetingSubscription struct {
 func (r *Replica) meeting(id string) *meetingSubscription {
 	f, ok := r.meetings[id]
 	if !ok {
-		f = &meetingSubscription{id: id, items: map[meeting.ItemID]*subscription{}, layers: map[meeting.LayerID]*layerSubscription{}, restrictedStreams: map[protocol.StreamName]*subscription{}}
+		f = &meetingSubscription{
+			id:                id,
+			items:             map[meeting.ItemID]*subscription{},
+			layers:            map[meeting.LayerID]*layerSubscription{},
+			restrictedStreams: map[protocol.StreamName]*subscription{},
+		}
 		f.locallyAddedItems = map[meeting.ItemID]bool{}
 		f.confirmedState.RoomProjectors = r.roster.Projectors()
 		r.meetings[id] = f

@@ -38,13 +38,17 @@ func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscripti
 		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, sub.notes.confirmedNotes.CommandsToRestoreLostNotes(written)...)
 	case name.Kind == meeting.StreamSecretariat:
 		id := name.Item
-		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, r.commandsToRestoreLostNotes(id, was.Secretariat[id], sub.confirmedState.Secretariat[id])...)
+		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit,
+			r.commandsToRestoreLostNotes(id, was.Secretariat[id], sub.confirmedState.Secretariat[id])...,
+		)
 	case name.HasLimitedReaders() || name.Kind == meeting.StreamInk || !was.People[r.options.Person].HasRole(meeting.Secretary):
 	case name.Kind == meeting.StreamMeeting:
 		effects.LostByServerRestore = append(effects.LostByServerRestore, lostMeetingChanges(was, sub.confirmedState)...)
 	default:
 		id := name.Item
-		effects.LostByServerRestore = append(effects.LostByServerRestore, lostItemChanges(was.Contents[id], sub.confirmedState.Contents[id])...)
+		effects.LostByServerRestore = append(effects.LostByServerRestore,
+			lostItemChanges(was.Contents[id], sub.confirmedState.Contents[id])...,
+		)
 	}
 	return nil
 }
@@ -81,7 +85,9 @@ func lostItemChanges(before, after meeting.Content) (out []string) {
 		}
 	}
 	for _, v := range before.Votes {
-		if !slices.ContainsFunc(after.Votes, func(o meeting.Voting) bool { return o.ID == v.ID && (o.Closed.IsZero() == v.Closed.IsZero()) }) {
+		if !slices.ContainsFunc(after.Votes, func(o meeting.Voting) bool {
+			return o.ID == v.ID && (o.Closed.IsZero() == v.Closed.IsZero())
+		}) {
 			out = append(out, v.Plan.Question)
 		}
 	}

@@ -38,7 +38,14 @@ func TestLostNotesAreResubmitted(t *testing.T) { // [R9]
 			y.OpenNotes("m1")
 			y.HandleConnected(midday)
 			y.receive(protocol.Message{Type: protocol.TypeWelcome, Person: "an", Room: "r", Now: midday})
-			y.receive(protocol.Message{Type: protocol.TypeStream, Stream: noteStream, Epoch: epoch, Seq: 1, Snapshot: json.RawMessage(`{"layers":[]}`), PreviousEpochEnd: before})
+			y.receive(protocol.Message{
+				Type:             protocol.TypeStream,
+				Stream:           noteStream,
+				Epoch:            epoch,
+				Seq:              1,
+				Snapshot:         json.RawMessage(`{"layers":[]}`),
+				PreviousEpochEnd: before,
+			})
 		}
 		epoch := "e3"
 		if name == "it goes on as it was" {

@@ -44,7 +44,9 @@ func newSecretaryClient(t *testing.T) *client {
 	}
 	c.receive(snapshotMessage("item/m1/i1", "e", 3, newRunningItemContent()))
 	c.receive(snapshotMessage("secretariat/m1", "e", 0, records.State{}))
-	c.receive(snapshotMessage("secretariat/m1/i1", "e", 1, records.State{Notes: []records.Note{{ID: "a", At: noon, By: "member", Text: "Một"}}}))
+	c.receive(snapshotMessage("secretariat/m1/i1", "e", 1, records.State{
+		Notes: []records.Note{{ID: "a", At: noon, By: "member", Text: "Một"}},
+	}))
 	return c
 }
 

@@ -69,11 +69,20 @@ const maxResumeEvents = 6 // in events; kept small so that snapshots are sent of
 
 func newFakeServer(rnd *rand.Rand) *fakeServer {
 	s := &fakeServer{
-		rnd: rnd, epoch: "e1", now: time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC),
-		eventsByStream: map[string][]protocol.Event{}, resultsByCommandID: map[string]commandResult{}, applyCountByCommandID: map[string]int{},
-		decidedCommands: map[string]bool{}, decisionOrder: map[string][]string{},
-		noOpCommands: map[string]bool{}, rolledBackCommands: map[string]bool{}, stateByPosition: map[string]string{},
-		meetings: map[string]meeting.State{}, refusals: map[string]*meeting.Refusal{}, everVisibleItems: map[string]bool{},
+		rnd:                   rnd,
+		epoch:                 "e1",
+		now:                   time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC),
+		eventsByStream:        map[string][]protocol.Event{},
+		resultsByCommandID:    map[string]commandResult{},
+		applyCountByCommandID: map[string]int{},
+		decidedCommands:       map[string]bool{},
+		decisionOrder:         map[string][]string{},
+		noOpCommands:          map[string]bool{},
+		rolledBackCommands:    map[string]bool{},
+		stateByPosition:       map[string]string{},
+		meetings:              map[string]meeting.State{},
+		refusals:              map[string]*meeting.Refusal{},
+		everVisibleItems:      map[string]bool{},
 	}
 	return s
 }
@@ -179,10 +188,22 @@ func (s *fakeServer) broadcast(stream string, e protocol.Event) {
 		if last >= 0 && c.messagesToClient[last].Type == protocol.TypeEvents && c.messagesToClient[last].Stream == stream {
 			c.messagesToClient[last].Events = append(c.messagesToClient[last].Events, e)
 		} else if s.rnd.IntN(3) == 0 {
-			c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeEvents, Stream: stream, Events: []protocol.Event{e}})
+			c.messagesToClient = append(c.messagesToClient, protocol.Message{
+				Type:   protocol.TypeEvents,
+				Stream: stream,
+				Events: []protocol.Event{e},
+			})
 		} else {
-			c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeEvent, Stream: stream, Seq: e.Seq,
-				Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body})
+			c.messagesToClient = append(c.messagesToClient, protocol.Message{
+				Type:    protocol.TypeEvent,
+				Stream:  stream,
+				Seq:     e.Seq,
+				Command: e.Command,
+				At:      e.At,
+				By:      e.By,
+				For:     e.For,
+				Body:    e.Body,
+			})
 		}
 	}
 }
@@ -214,7 +235,12 @@ func (s *fakeServer) handle(c *conn, m protocol.Message, b *unsentBatch) {
 	switch m.Type {
 	case protocol.TypeHello:
 		c.gotHello = true
-		c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeWelcome, Now: s.now, Person: string(c.device.person), Room: "room-1"})
+		c.messagesToClient = append(c.messagesToClient, protocol.Message{
+			Type:   protocol.TypeWelcome,
+			Now:    s.now,
+			Person: string(c.device.person),
+			Room:   "room-1",
+		})
 		s.flush(b)
 		for _, at := range m.StreamPositions {
 			s.subscribe(c, at)
@@ -248,7 +274,11 @@ func (s *fakeServer) mayRead(who meeting.PersonID, name protocol.StreamName) boo
 func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
 	name, _ := protocol.ParseStream(at.Stream)
 	if !s.mayRead(c.device.person, name) {
-		c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Code: protocol.CodeNotFound})
+		c.messagesToClient = append(c.messagesToClient, protocol.Message{
+			Type:   protocol.TypeStream,
+			Stream: at.Stream,
+			Code:   protocol.CodeNotFound,
+		})
 		return
 	}
 	if c.subscribedStreams == nil {
@@ -339,7 +369,13 @@ func (s *fakeServer) commit(id, command string, events []meeting.Event, b *unsen
 			s.voteEventCounts[e.Body.Kind()]++
 		}
 		if e.Stream.Kind == meeting.StreamSealed {
-			s.apply(stream, s.appendEvent(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}))
+			s.apply(stream, s.appendEvent(stream, protocol.Event{
+				Command: command,
+				At:      e.At,
+				By:      string(e.By),
+				For:     string(e.For),
+				Body:    body,
+			}))
 			continue
 		}
 		stored := s.appendEvent(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body})
@@ -423,8 +459,11 @@ func (s *fakeServer) flush(b *unsentBatch) {
 	}
 	for _, c := range s.conns {
 		if c.subscribedStreams[protocol.RoomStream] {
-			c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypePresence, Stream: protocol.RoomStream,
-				Body: []byte(`{"kind":"meeting_list_changed"}`)})
+			c.messagesToClient = append(c.messagesToClient, protocol.Message{
+				Type:   protocol.TypePresence,
+				Stream: protocol.RoomStream,
+				Body:   []byte(`{"kind":"meeting_list_changed"}`),
+			})
 		}
 	}
 }
@@ -435,7 +474,11 @@ func (s *fakeServer) dropUnauthorizedSubscriptions() {
 			name, _ := protocol.ParseStream(stream)
 			if !s.mayRead(c.device.person, name) {
 				delete(c.subscribedStreams, stream)
-				c.messagesToClient = append(c.messagesToClient, protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: stream, Code: protocol.CodeNotFound})
+				c.messagesToClient = append(c.messagesToClient, protocol.Message{
+					Type:   protocol.TypeStreamAccessLost,
+					Stream: stream,
+					Code:   protocol.CodeNotFound,
+				})
 			}
 		}
 	}

@@ -57,7 +57,10 @@ func (sim *simulation) check() {
 		for id := range d.submittedCommands {
 			n := sim.server.applyCountByCommandID[id]
 			done := n == 1 || sim.server.noOpCommands[id] || sim.server.rolledBackCommands[id]
-			if d.commandOutcomes[id] == "" || n > 1 || n > 0 && d.commandOutcomes[id] != "done" || d.commandOutcomes[id] == "done" && !done {
+			if d.commandOutcomes[id] == "" ||
+				n > 1 ||
+				n > 0 && d.commandOutcomes[id] != "done" ||
+				d.commandOutcomes[id] == "done" && !done {
 				sim.failf("%s: %s applied %d times, answered %q", d.name, id, n, d.commandOutcomes[id])
 			}
 		}

@@ -127,8 +127,14 @@ func simulateWith(t *testing.T, seed uint64, prepare func(*simulation)) {
 		devices += 2
 	}
 	for i := range devices {
-		d := &device{sim: w, name: fmt.Sprintf("c%d", i), person: simulatedPeople[i%len(simulatedPeople)],
-			openMeetings: map[string]bool{}, submittedCommands: map[string]bool{}, commandOutcomes: map[string]string{}}
+		d := &device{
+			sim:               w,
+			name:              fmt.Sprintf("c%d", i),
+			person:            simulatedPeople[i%len(simulatedPeople)],
+			openMeetings:      map[string]bool{},
+			submittedCommands: map[string]bool{},
+			commandOutcomes:   map[string]string{},
+		}
 		d.replica = d.newReplica()
 		w.devices = append(w.devices, d)
 	}
@@ -155,7 +161,12 @@ func (sim *simulation) prepare() {
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Member: true}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "guest", Roles: []meeting.Role{meeting.Guest}}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "wall", Roles: []meeting.Role{meeting.Projector}}},
-		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, Audience: []meeting.PersonID{"guest"}},
+		meeting.AddItem{
+			ID:       "i1",
+			Type:     meeting.ItemReport,
+			Details:  meeting.ItemDetails{Title: "Một"},
+			Audience: []meeting.PersonID{"guest"},
+		},
 		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: fakeHash("a"), Name: "a.pdf", Pages: 9, Bytes: 9},
 		meeting.AddItem{ID: "i2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Hai"}, Restricted: true},
 		meeting.AllowActing{Person: "clerk", On: true},
@@ -221,7 +232,11 @@ func (sim *simulation) step() {
 	case x < 187:
 		sim.restartDevice(d)
 	case x < 190:
-		sim.server.setPerson(roster.Person{ID: simulatedPeople[sim.rnd.IntN(len(simulatedPeople))], Name: fmt.Sprint("name ", sim.rnd.IntN(9)), Admin: sim.rnd.IntN(3) == 0})
+		sim.server.setPerson(roster.Person{
+			ID:    simulatedPeople[sim.rnd.IntN(len(simulatedPeople))],
+			Name:  fmt.Sprint("name ", sim.rnd.IntN(9)),
+			Admin: sim.rnd.IntN(3) == 0,
+		})
 	case x < 196:
 		sim.open(d, simulatedMeetingIDs[sim.rnd.IntN(2)])
 	case x < 198 && sim.losesMessages:
@@ -438,15 +453,28 @@ func (sim *simulation) randomCommand(d *device) meeting.Command {
 	brief := meeting.ItemDetails{Title: fmt.Sprint("title ", sim.rnd.IntN(9))}
 	switch sim.rnd.IntN(30) {
 	case 27, 28:
-		return meeting.RequestService{Call: records.ServiceRequestID(fmt.Sprint("c", sim.rnd.IntN(90))), Type: pick(sim, []records.ServiceKind{records.ServiceKindWater, records.ServiceKindPen})}
+		return meeting.RequestService{
+			Call: records.ServiceRequestID(fmt.Sprint("c", sim.rnd.IntN(90))),
+			Type: pick(sim, []records.ServiceKind{records.ServiceKindWater, records.ServiceKindPen}),
+		}
 	case 29:
 		call := records.ServiceRequestID(fmt.Sprint("c", sim.rnd.IntN(90)))
-		return pick(sim, []meeting.Command{meeting.SetServiceState{Call: call, State: records.ServiceRequestDone}, meeting.Announce{Notice: records.AnnouncementID(call), To: who, Text: "Mời"}})
+		return pick(sim, []meeting.Command{
+			meeting.SetServiceState{Call: call, State: records.ServiceRequestDone},
+			meeting.Announce{Notice: records.AnnouncementID(call), To: who, Text: "Mời"},
+		})
 	case 24, 25:
-		return meeting.TakeNote{Item: pick(sim, []meeting.ItemID{"", item, item}), Note: records.NoteID(fmt.Sprint("n", sim.rnd.IntN(30))), Text: fmt.Sprint("Ý ", sim.rnd.IntN(9))}
+		return meeting.TakeNote{
+			Item: pick(sim, []meeting.ItemID{"", item, item}),
+			Note: records.NoteID(fmt.Sprint("n", sim.rnd.IntN(30))),
+			Text: fmt.Sprint("Ý ", sim.rnd.IntN(9)),
+		}
 	case 26:
 		note := records.NoteID(fmt.Sprint("n", sim.rnd.IntN(30)))
-		return pick(sim, []meeting.Command{meeting.EditNote{Item: item, Note: note, Text: "Sửa"}, meeting.RemoveNote{Item: item, Note: note}})
+		return pick(sim, []meeting.Command{
+			meeting.EditNote{Item: item, Note: note, Text: "Sửa"},
+			meeting.RemoveNote{Item: item, Note: note},
+		})
 	case 0:
 		return meeting.Create{Description: meeting.Description{Title: "Phiên họp"}}
 	case 1:
@@ -456,7 +484,13 @@ func (sim *simulation) randomCommand(d *device) meeting.Command {
 	case 3:
 		return meeting.RemoveParticipant{Person: who}
 	case 4, 5:
-		return meeting.AddItem{ID: item, Type: meeting.ItemOther, Details: brief, Restricted: sim.rnd.IntN(3) == 0, Audience: []meeting.PersonID{who}}
+		return meeting.AddItem{
+			ID:         item,
+			Type:       meeting.ItemOther,
+			Details:    brief,
+			Restricted: sim.rnd.IntN(3) == 0,
+			Audience:   []meeting.PersonID{who},
+		}
 	case 6:
 		return meeting.ChangeItem{ID: item, Type: meeting.ItemOther, Details: brief}
 	case 7:
@@ -464,7 +498,11 @@ func (sim *simulation) randomCommand(d *device) meeting.Command {
 	case 8:
 		return meeting.RemoveItem{ID: item}
 	case 9, 10, 11:
-		return meeting.SetAudience{ID: item, Restricted: sim.rnd.IntN(2) == 0, Audience: []meeting.PersonID{who, pick(sim, simulatedPeople)}}
+		return meeting.SetAudience{
+			ID:         item,
+			Restricted: sim.rnd.IntN(2) == 0,
+			Audience:   []meeting.PersonID{who, pick(sim, simulatedPeople)},
+		}
 	case 12, 13:
 		return meeting.AttachDocument{Item: item, Document: doc, Hash: fakeHash("b"), Name: "b.pdf", Pages: 9, Bytes: 9}
 	case 14:
@@ -474,11 +512,18 @@ func (sim *simulation) randomCommand(d *device) meeting.Command {
 	case 16:
 		return pick(sim, []meeting.Command{meeting.PauseSitting{}, meeting.ResumeSitting{}, meeting.EndSitting{}})
 	case 17, 18:
-		return meeting.SetItemState{Item: item, To: pick(sim, []meeting.ItemState{meeting.Running, meeting.Running, meeting.Done, meeting.Suspended, meeting.Postponed}), Reason: "vì"}
+		return meeting.SetItemState{
+			Item:   item,
+			To:     pick(sim, []meeting.ItemState{meeting.Running, meeting.Running, meeting.Done, meeting.Suspended, meeting.Postponed}),
+			Reason: "vì",
+		}
 	case 19:
 		return meeting.GivePresenter{Item: item, To: who}
 	case 20:
-		return pick(sim, []meeting.Command{meeting.RequestPresenter{Item: item}, meeting.AllowActing{Person: who, On: sim.rnd.IntN(2) == 0}})
+		return pick(sim, []meeting.Command{
+			meeting.RequestPresenter{Item: item},
+			meeting.AllowActing{Person: who, On: sim.rnd.IntN(2) == 0},
+		})
 	case 21:
 		return meeting.RecallFollowers{Item: item}
 	default:

@@ -28,7 +28,10 @@ func TestSimulationOfVotes(t *testing.T) {
 			return
 		}
 	}
-	for _, kind := range []string{"vote.opened", "vote.cast", "vote.voter_participated", "vote.ballot_sealed", "vote.closed", "vote.counted", "vote.announced", "vote.corrected", "vote.cancelled"} {
+	for _, kind := range []string{
+		"vote.opened", "vote.cast", "vote.voter_participated", "vote.ballot_sealed", "vote.closed", "vote.counted",
+		"vote.announced", "vote.corrected", "vote.cancelled",
+	} {
 		if seen[kind] == 0 {
 			t.Errorf("no %s in %d runs: the simulation shows nothing of it", kind, n)
 		}
@@ -62,9 +65,19 @@ func (sim *simulation) prepareVotes() {
 func (sim *simulation) randomVotePlan() meeting.VotePlan {
 	rule, _ := poll.BuiltinRule(pick(sim, []string{poll.RuleSetCommittee, poll.RuleSetMajorityOfPresent, poll.RuleSetStrawPoll}))
 	rule.StandIns = sim.rnd.IntN(3) == 0
-	p := meeting.VotePlan{Question: fmt.Sprint("Thông qua ", sim.rnd.IntN(9), "?"), Electors: pick(sim, []meeting.Electors{meeting.Members, meeting.Everybody}),
-		AllowLate: sim.rnd.IntN(4) > 0, AutoClose: sim.rnd.IntN(4) == 0, InAdvance: sim.rnd.IntN(4) == 0,
-		Poll: poll.Poll{Method: poll.Approve, Mode: pick(sim, []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult}), Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: rule}}
+	p := meeting.VotePlan{
+		Question:  fmt.Sprint("Thông qua ", sim.rnd.IntN(9), "?"),
+		Electors:  pick(sim, []meeting.Electors{meeting.Members, meeting.Everybody}),
+		AllowLate: sim.rnd.IntN(4) > 0,
+		AutoClose: sim.rnd.IntN(4) == 0,
+		InAdvance: sim.rnd.IntN(4) == 0,
+		Poll: poll.Poll{
+			Method:  poll.Approve,
+			Mode:    pick(sim, []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult}),
+			Options: poll.StandardAnswers(poll.AnswerSetOpinion, true),
+			Rule:    rule,
+		},
+	}
 	p.Poll.AllowChanges = p.Poll.Mode == poll.NamesShownLive // a changed sealed ballot emits no event that a client could wait for
 	if sim.rnd.IntN(3) == 0 {
 		p.Seconds = 1 + sim.rnd.IntN(40)
@@ -88,11 +101,23 @@ func (sim *simulation) randomVoteCommand(d *device, item meeting.ItemID) meeting
 	case 6:
 		return pick(sim, []meeting.Command{meeting.PoseVote{Item: item, Vote: vote}, meeting.RemoveVote{Item: item, Vote: vote}})
 	case 7:
-		return meeting.CastVote{Item: item, Vote: vote, Person: pick(sim, simulatedPeople), Ballot: poll.Ballot{Marks: []int{sim.rnd.IntN(3)}}}
+		return meeting.CastVote{
+			Item:   item,
+			Vote:   vote,
+			Person: pick(sim, simulatedPeople),
+			Ballot: poll.Ballot{Marks: []int{sim.rnd.IntN(3)}},
+		}
 	case 8:
 		return meeting.RemindVoters{Item: item, Vote: vote}
 	case 17, 18: // latecomers and stand-ins
-		return meeting.SetParticipant{Participant: pick(sim, []meeting.Participant{{Person: "deputy", Member: true}, {Person: "guest", Member: true}, {Person: "deputy", StandInFor: "member"}, {Person: "wall", Member: true}})}
+		return meeting.SetParticipant{
+			Participant: pick(sim, []meeting.Participant{
+				{Person: "deputy", Member: true},
+				{Person: "guest", Member: true},
+				{Person: "deputy", StandInFor: "member"},
+				{Person: "wall", Member: true},
+			}),
+		}
 	case 9:
 		return meeting.ExtendVote{Item: item, Vote: vote, Until: sim.server.now.Add(time.Duration(sim.rnd.IntN(60)) * time.Second)}
 	case 10, 11:
@@ -104,7 +129,10 @@ func (sim *simulation) randomVoteCommand(d *device, item meeting.ItemID) meeting
 	case 14, 15:
 		return meeting.AnnounceVote{Item: item, Vote: vote}
 	case 16:
-		return pick(sim, []meeting.Command{meeting.EnterManualTally{Item: item, Vote: vote, Tally: figures}, meeting.CorrectManualTally{Item: item, Vote: vote, Tally: figures, Reason: "đếm lại"}})
+		return pick(sim, []meeting.Command{
+			meeting.EnterManualTally{Item: item, Vote: vote, Tally: figures},
+			meeting.CorrectManualTally{Item: item, Vote: vote, Tally: figures, Reason: "đếm lại"},
+		})
 	default:
 		return meeting.CastVote{Item: item, Vote: vote, Ballot: poll.Ballot{Marks: []int{sim.rnd.IntN(3)}, Remark: ""}}
 	}
@@ -119,7 +147,9 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 			switch v.State {
 			case meeting.AcceptingBallots:
 				if d.person == "desk" && sim.rnd.IntN(2) == 0 { // refused if it changes the base
-					return meeting.SetParticipant{Participant: meeting.Participant{Person: pick(sim, []meeting.PersonID{"deputy", "guest"}), Member: true}}
+					return meeting.SetParticipant{
+						Participant: meeting.Participant{Person: pick(sim, []meeting.PersonID{"deputy", "guest"}), Member: true},
+					}
 				}
 				if slices.Contains(v.Roll.Absent, d.person) {
 					return meeting.RecordPresence{As: attendance.Present}
@@ -132,12 +162,21 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 				return meeting.AnnounceVote{Item: item, Vote: v.ID}
 			case meeting.Announced:
 				if v.Cause == meeting.ClosedByManualTally && sim.rnd.IntN(2) == 0 {
-					return meeting.CorrectManualTally{Item: item, Vote: v.ID, Tally: poll.ManualTally{Counts: []int{0, 0, 0}, Chairman: -1}, Reason: "đếm lại"}
+					return meeting.CorrectManualTally{
+						Item:   item,
+						Vote:   v.ID,
+						Tally:  poll.ManualTally{Counts: []int{0, 0, 0}, Chairman: -1},
+						Reason: "đếm lại",
+					}
 				}
 			case meeting.Prepared, meeting.QuestionDisplayed:
 				if sim.rnd.IntN(2) == 0 {
 					return pick(sim, []meeting.Command{meeting.OpenVote{Item: item, Vote: v.ID}, meeting.OpenVote{Item: item, Vote: v.ID},
-						meeting.EnterManualTally{Item: item, Vote: v.ID, Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1}}})
+						meeting.EnterManualTally{
+							Item:  item,
+							Vote:  v.ID,
+							Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1},
+						}})
 				}
 			case meeting.PollClosed, meeting.Cancelled:
 			}
@@ -155,7 +194,12 @@ func (sim *simulation) endExpiredVotes() {
 			if !ok || v.Deadline.IsZero() || sim.server.now.Before(v.Deadline) {
 				continue
 			}
-			events, err := meeting.Decide(sim.server.meetings[id], meeting.Actor{IsServer: true}, meeting.EndVote{Item: item, Vote: v.ID}, sim.server.now)
+			events, err := meeting.Decide(
+				sim.server.meetings[id],
+				meeting.Actor{IsServer: true},
+				meeting.EndVote{Item: item, Vote: v.ID},
+				sim.server.now,
+			)
 			if err != nil {
 				sim.failf("the end of %s: %v", v.ID, err)
 			}

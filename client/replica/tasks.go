@@ -43,7 +43,13 @@ func (r *Replica) SubmitTask(localNow time.Time, commandID string, c task.Comman
 		return e, err
 	}
 	body, err := task.EncodeCommand(c)
-	p := &pendingCommand{id: commandID, stream: r.tasksStream(), command: c, body: body, submittedAt: r.ServerTime(localNow)}
+	p := &pendingCommand{
+		id:          commandID,
+		stream:      r.tasksStream(),
+		command:     c,
+		body:        body,
+		submittedAt: r.ServerTime(localNow),
+	}
 	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}

@@ -19,7 +19,11 @@ var taskRef = task.Ref{Task: "t1"}
 // taskList returns a list with one task that the head assigned to the member.
 func taskList() task.List {
 	return task.Apply(task.List{}, task.Event{By: "head", At: noon, Body: task.Assigned{
-		Ref: taskRef, Description: "Trình phương án", Due: "2026-12-15", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: "member"},
+		Ref:         taskRef,
+		Description: "Trình phương án",
+		Due:         "2026-12-15",
+		Assigner:    task.Party{Person: "head"},
+		Assignee:    task.Party{Person: "member"},
 	}})
 }
 
@@ -100,7 +104,12 @@ func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 	}
 	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: memberTasksStream, Epoch: "e", Seq: 1})
 	c.receive(taskEventMessage(t, 2, "k1", "member", task.TaskAccepted{Ref: taskRef}))
-	c.receive(protocol.Message{Type: protocol.TypeCommandDone, Command: "k1", Stream: memberTasksStream, PositionsAfterCommand: []protocol.Position{{Stream: memberTasksStream, Epoch: "e", Seq: 2}}})
+	c.receive(protocol.Message{
+		Type:                  protocol.TypeCommandDone,
+		Command:               "k1",
+		Stream:                memberTasksStream,
+		PositionsAfterCommand: []protocol.Position{{Stream: memberTasksStream, Epoch: "e", Seq: 2}},
+	})
 	if c.PendingCount() != 1 || len(c.lastEffects.DoneCommandIDs) != 1 {
 		t.Errorf("%d wait, done %v", c.PendingCount(), c.lastEffects.DoneCommandIDs)
 	}
@@ -159,7 +168,12 @@ func TestTasksLostByServerRestoreAreReported(t *testing.T) { // [R9]
 		accepted := taskEventMessage(t, 2, "", "member", task.TaskAccepted{Ref: taskRef})
 		accepted.At = noon.Add(time.Minute)
 		x.receive(accepted)
-		x.receive(taskEventMessage(t, 3, "", "head", task.Assigned{Ref: task.Ref{Task: "t2"}, Description: "Việc khác\nvà chi tiết", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: "member"}}))
+		x.receive(taskEventMessage(t, 3, "", "head", task.Assigned{
+			Ref:         task.Ref{Task: "t2"},
+			Description: "Việc khác\nvà chi tiết",
+			Assigner:    task.Party{Person: "head"},
+			Assignee:    task.Party{Person: "member"},
+		}))
 		x.HandleDisconnected()
 		x.receiveWelcome()
 		back := tasksSnapshotMessage(t, "f", 1, taskList())

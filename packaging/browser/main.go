@@ -110,8 +110,11 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, deskPath, outputDir
 func checkDownloadSize(path string) error {
 	file, err := os.Stat(path)
 	if err == nil && file.Size() > maxProgramBytes {
-		err = fmt.Errorf("the client is %.2f MB with gzip, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go",
-			bytesToMegabytes(int(file.Size())), bytesToMegabytes(maxProgramBytes))
+		err = fmt.Errorf(
+			"the client is %.2f MB with gzip, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go",
+			bytesToMegabytes(int(file.Size())),
+			bytesToMegabytes(maxProgramBytes),
+		)
 	}
 	return err
 }
@@ -171,7 +174,8 @@ func writeCompressed(path string, data []byte, quality int, previous fileInfo) (
 	if err := errors.Join(writePublicFile(path+".br", br), writePublicFile(path+".gz", gz)); err != nil {
 		return info, err
 	}
-	_, err = fmt.Printf("%s: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n", filepath.Base(path), bytesToMegabytes(len(data)), bytesToMegabytes(len(br)), bytesToMegabytes(len(gz)))
+	_, err = fmt.Printf("%s: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n",
+		filepath.Base(path), bytesToMegabytes(len(data)), bytesToMegabytes(len(br)), bytesToMegabytes(len(gz)))
 	return info, err
 }
 

@@ -50,7 +50,12 @@ func main() {
 	flag.StringVar(&o.buildClient, "build-client", "", "shell command that builds the native client once the server runs")
 	flag.BoolVar(&o.browserOnly, "browser", false, "only serve the browser client, until Ctrl-C")
 	flag.DurationVar(&o.stepTimeout, "timeout", 2*time.Minute, "timeout of each step")
-	flag.BoolVar(&o.headless, "headless", os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "", "run a scripted meeting on virtual displays")
+	flag.BoolVar(
+		&o.headless,
+		"headless",
+		os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "",
+		"run a scripted meeting on virtual displays",
+	)
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -122,7 +127,8 @@ func serveUntilInterrupted(ctx context.Context, testEnv *harness.Env) error {
 	select {
 	case <-testEnv.Server.Done:
 		if ctx.Err() == nil {
-			return fmt.Errorf("the server exited: %w\n%s\nRun make demo again for a new sample meeting", testEnv.Server.Err, testEnv.Server.LogTail())
+			return fmt.Errorf("the server exited: %w\n%s\nRun make demo again for a new sample meeting",
+				testEnv.Server.Err, testEnv.Server.LogTail())
 		}
 	case <-ctx.Done():
 	}

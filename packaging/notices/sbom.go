@@ -44,8 +44,13 @@ func writeSBOM(out io.Writer, version string, linked []goListPackage) error {
 	slices.SortFunc(components, func(a, b cdx.Component) int { return strings.Compare(a.BOMRef, b.BOMRef) })
 	components = slices.CompactFunc(components, func(a, b cdx.Component) bool { return a.BOMRef == b.BOMRef })
 	bom := cdx.NewBOM()
-	bom.Metadata = &cdx.Metadata{Component: &cdx.Component{Type: cdx.ComponentTypeApplication, BOMRef: "phonghop", Name: "phonghop", Version: version,
-		Licenses: &cdx.Licenses{{License: &cdx.License{ID: "Apache-2.0"}}}}}
+	bom.Metadata = &cdx.Metadata{Component: &cdx.Component{
+		Type:     cdx.ComponentTypeApplication,
+		BOMRef:   "phonghop",
+		Name:     "phonghop",
+		Version:  version,
+		Licenses: &cdx.Licenses{{License: &cdx.License{ID: "Apache-2.0"}}},
+	}}
 	bom.Components = &components
 	return cdx.NewBOMEncoder(out, cdx.BOMFileFormatJSON).SetPretty(true).EncodeVersion(bom, cdx.SpecVersion1_6)
 }
@@ -66,8 +71,12 @@ func embeddedComponents(p goListPackage, file string) ([]cdx.Component, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := cdx.Component{Type: cdx.ComponentTypeFile, BOMRef: path.Join(p.ImportPath, file), Name: path.Base(file),
-		Hashes: &[]cdx.Hash{{Algorithm: cdx.HashAlgoSHA256, Value: fmt.Sprintf("%x", sha256.Sum256(data))}}}
+	c := cdx.Component{
+		Type:   cdx.ComponentTypeFile,
+		BOMRef: path.Join(p.ImportPath, file),
+		Name:   path.Base(file),
+		Hashes: &[]cdx.Hash{{Algorithm: cdx.HashAlgoSHA256, Value: fmt.Sprintf("%x", sha256.Sum256(data))}},
+	}
 	var bundled []cdx.Component
 	for _, m := range bundledLibraryPattern.FindAllStringSubmatch(notices[0].noticeTexts[0], -1) {
 		if !strings.HasPrefix(m[1], "end of ") {

@@ -18,7 +18,14 @@ func TestSBOMListsEveryComponent(t *testing.T) {
 	if err := writeSBOM(&out, "1.2.3", linked); err != nil {
 		t.Fatal(err)
 	}
-	for _, part := range []string{`"specVersion": "1.6"`, `"version": "1.2.3"`, "pkg:golang/stdlib@1.", `"pdfium.wasm"`, `"FreeType"`, `"Tinos-Regular.ttf"`} {
+	for _, part := range []string{
+		`"specVersion": "1.6"`,
+		`"version": "1.2.3"`,
+		"pkg:golang/stdlib@1.",
+		`"pdfium.wasm"`,
+		`"FreeType"`,
+		`"Tinos-Regular.ttf"`,
+	} {
 		if !strings.Contains(out.String(), part) {
 			t.Errorf("the SBOM lacks %s", part)
 		}
@@ -31,7 +38,10 @@ func TestSBOMListsEveryComponent(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, p := range linked {
-		if !p.Module.Main && !slices.ContainsFunc(*bom.Components, func(c cdx.Component) bool { return c.Name == p.Module.Path && c.Version == p.Module.Version }) {
+		if !p.Module.Main &&
+			!slices.ContainsFunc(*bom.Components, func(c cdx.Component) bool {
+				return c.Name == p.Module.Path && c.Version == p.Module.Version
+			}) {
 			t.Errorf("the SBOM lacks the module of %s", p.ImportPath)
 		}
 	}

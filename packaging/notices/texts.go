@@ -174,7 +174,9 @@ func fontComponents(file string) ([]thirdPartyComponent, error) {
 	if own, _ := f.Name(nil, sfnt.NameIDLicense); err != nil && own == "" {
 		return nil, err
 	}
-	return []thirdPartyComponent{{name: "The font " + filepath.Base(file), noticeTexts: append([]string{strings.Join(words, "\n")}, licences.noticeTexts...)}}, nil
+	return []thirdPartyComponent{
+		{name: "The font " + filepath.Base(file), noticeTexts: append([]string{strings.Join(words, "\n")}, licences.noticeTexts...)},
+	}, nil
 }
 
 // writeNoticesGroupedByText writes each distinct text once, under the names of all components that use it.

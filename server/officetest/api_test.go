@@ -29,7 +29,14 @@ func useAPI(o *office) (check func()) {
 		if again != id || len(o.state(secretary, id).Contents["economy"].Documents) != 1 {
 			o.t.Errorf("the repeated request gave the meeting %s instead of %s, or another document", again, id)
 		}
-		past := callAPI[integration.MeetingPage](o, current.Secret, http.MethodGet, "/meetings?when=past&person="+finance, nil, http.StatusOK)
+		past := callAPI[integration.MeetingPage](
+			o,
+			current.Secret,
+			http.MethodGet,
+			"/meetings?when=past&person="+finance,
+			nil,
+			http.StatusOK,
+		)
 		for _, id := range regularMeetings {
 			if !slices.ContainsFunc(past.Meetings, func(m integration.Meeting) bool { return m.ID == id }) {
 				o.t.Errorf("the past meetings lack %s: %+v", id, past)
@@ -47,8 +54,11 @@ func useAPI(o *office) (check func()) {
 }
 
 func draftAprilMeeting(o *office, key string, wantStatus int) (id string) {
-	body, err := json.Marshal(integration.NewMeeting{Title: "Phiên họp thường kỳ tháng 4", StartsAt: date(time.April, 20, 8, 0),
-		Agenda: []integration.NewAgendaItem{{ID: "economy", Title: "Tình hình quý I"}}})
+	body, err := json.Marshal(integration.NewMeeting{
+		Title:    "Phiên họp thường kỳ tháng 4",
+		StartsAt: date(time.April, 20, 8, 0),
+		Agenda:   []integration.NewAgendaItem{{ID: "economy", Title: "Tình hình quý I"}},
+	})
 	o.must(err)
 	id = callAPI[integration.MeetingDetail](o, key, http.MethodPost, "/meetings", body, wantStatus).ID
 	path := "/meetings/" + id + "/items/economy/documents/report?name=bao-cao.pdf"

@@ -26,7 +26,11 @@ func holdShortMeeting(o *office, body org.BodyID, chair meeting.PersonID, plans 
 		}
 	}
 	for n := range plans {
-		o.send(clerk, id, meeting.AddItem{ID: meeting.ItemID(fmt.Sprint("i", n)), Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Việc"}})
+		o.send(clerk, id, meeting.AddItem{
+			ID:      meeting.ItemID(fmt.Sprint("i", n)),
+			Type:    meeting.ItemDecide,
+			Details: meeting.ItemDetails{Title: "Việc"},
+		})
 	}
 	o.send(clerk, id, meeting.Publish{}, meeting.RecordPresence{People: present, As: attendance.Present})
 	o.send(chair, id, meeting.OpenSitting{})
@@ -63,12 +67,20 @@ func TestDocumentsForApproval(t *testing.T) {
 		prereq.SkipInQuickTier(t, "LibreOffice")
 		prereq.RequirePrograms(t, "soffice")
 		o.t = t
-		own := official.Settings{Source: official.File{Hash: o.uploadAs("a.docx", planDraft().DOCX)}, Subject: "Thu phí", Fills: []string{"01"}}
+		own := official.Settings{
+			Source:  official.File{Hash: o.uploadAs("a.docx", planDraft().DOCX)},
+			Subject: "Thu phí",
+			Fills:   []string{"01"},
+		}
 		committee.of(official.Plan, "own").configure(own).approve().issue().expect("01/KH-UBND", "150.000", "Đỗ Khắc Tường", "!DỰ THẢO|…")
 		var template []byte
 		o.call(clerk, http.MethodGet, "/v1/templates/minutes/sample", nil, &template)
 		o.call(clerk, http.MethodPut, "/v1/templates/minutes?name=mau.docx", template, nil)
-		committee.of(official.Minutes, "").configure(official.Settings{UseTemplate: true}).approve().issue().expect("01/BB-UBND", "19/19", "!…|{{")
+		committee.of(official.Minutes, "").
+			configure(official.Settings{UseTemplate: true}).
+			approve().
+			issue().
+			expect("01/BB-UBND", "19/19", "!…|{{")
 	})
 }
 

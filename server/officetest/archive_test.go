@@ -31,17 +31,31 @@ const dossierMeeting, dossierChair = "dossier", "tuong"
 // startDossierMeeting publishes a meeting with the item "a".
 func startDossierMeeting(t *testing.T) *office {
 	o := startSampleRoom(t, sessionTime(9, 7, 0))
-	o.send(clerk, dossierMeeting, meeting.Create{Description: meeting.Description{Title: "Họp về phí chợ", Place: "Phòng 1", Starts: sessionTime(9, 8, 0).UTC()}},
+	o.send(
+		clerk,
+		dossierMeeting,
+		meeting.Create{Description: meeting.Description{Title: "Họp về phí chợ", Place: "Phòng 1", Starts: sessionTime(9, 8, 0).UTC()}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: dossierChair, Roles: []meeting.Role{meeting.Chair}}},
-		meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phí chợ"}}, meeting.Publish{})
+		meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phí chợ"}},
+		meeting.Publish{},
+	)
 	return o
 }
 
 // attach adds a file to the item, and returns its URL path.
 func (o *office) attach(name string, file []byte) string {
 	o.t.Helper()
-	hash := o.uploadAs(name, func(w io.Writer) error { _, err := w.Write(file); return err })
-	o.send(clerk, dossierMeeting, meeting.AttachDocument{Item: "a", Document: meeting.DocumentID(hash[:8]), Title: name, Hash: hash, Name: name})
+	hash := o.uploadAs(name, func(w io.Writer) error {
+		_, err := w.Write(file)
+		return err
+	})
+	o.send(clerk, dossierMeeting, meeting.AttachDocument{
+		Item:     "a",
+		Document: meeting.DocumentID(hash[:8]),
+		Title:    name,
+		Hash:     hash,
+		Name:     name,
+	})
 	return "/v1/meetings/" + dossierMeeting + "/items/a/documents/" + hash
 }
 
@@ -83,7 +97,13 @@ func TestIncomingFilesKeepTheirCommentsAndSignedVersions(t *testing.T) { // [H19
 	if err := o.as(dossierChair).Call(t.Context(), http.MethodGet, covered+"?signature=3", nil, nil); err == nil {
 		t.Error("got the version of a signature that does not exist")
 	}
-	err := o.as(dossierChair).Call(t.Context(), http.MethodPost, covered+"/annotated", o.readTestFile("pdf/testdata/contents-by-name.pdf"), nil)
+	err := o.as(dossierChair).Call(
+		t.Context(),
+		http.MethodPost,
+		covered+"/annotated",
+		o.readTestFile("pdf/testdata/contents-by-name.pdf"),
+		nil,
+	)
 	if err == nil || !strings.Contains(err.Error(), protocol.CodeNotACopy) {
 		t.Errorf("import of another document: %v", err)
 	}
@@ -108,7 +128,13 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 
 	var contents protocol.ArchiveContents
 	o.call(clerk, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/archive/contents", nil, &contents)
-	got := fmt.Sprint(contents.Warnings, contents.Documents[0].Number, contents.Documents[0].Date, contents.Documents[0].Issuer, contents.Documents[1].Issuer)
+	got := fmt.Sprint(
+		contents.Warnings,
+		contents.Documents[0].Number,
+		contents.Documents[0].Date,
+		contents.Documents[0].Issuer,
+		contents.Documents[1].Issuer,
+	)
 	if got !=
 		"[{minutes_not_issued }]12/NQ-HĐND2026-11-02HỘI ĐỒNG NHÂN DÂN THÀNH PHỐ HẢI LAM" {
 		t.Errorf("before packing: %s", got)
@@ -116,10 +142,20 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 	minutes := document{office: o, meetingID: dossierMeeting, chair: dossierChair}.of(official.Minutes, "").approve().issue()
 	authority := signtest.NewTimestampAuthority()
 	o.call(clerk, http.MethodPost, "/v1/signature-trust", authority.Issuer.Raw, nil)
-	o.call(clerk, http.MethodPut, "/v1/timestamp-server", protocol.TimestampServer{URL: authority.ServeTimestamps(t, func() time.Time { return sessionTime(9, 9, 0) }).URL}, nil)
+	o.call(
+		clerk,
+		http.MethodPut,
+		"/v1/timestamp-server",
+		protocol.TimestampServer{URL: authority.ServeTimestamps(t, func() time.Time { return sessionTime(9, 9, 0) }).URL},
+		nil,
+	)
 	contents.Documents[1].Issuer = "Ban Quản lý chợ"
-	files := o.unzip(o.export(clerk, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: dossierMeeting, Documents: contents.Documents,
-		Dossier: protocol.Dossier{Office: "K26", Number: "05.VP", Retention: 1}}))
+	files := o.unzip(o.export(clerk, protocol.ExportRequest{
+		Kind:      protocol.ExportArchive,
+		Meeting:   dossierMeeting,
+		Documents: contents.Documents,
+		Dossier:   protocol.Dossier{Office: "K26", Number: "05.VP", Retention: 1},
+	}))
 
 	var metadata, text string
 	for name, data := range files {
@@ -130,7 +166,14 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 		}
 	}
 	v := minutes.version()
-	for _, want := range []string{"<codeNumber>12<", "<codeNotation>NQ-HĐND<", "Ban Quản lý chợ", "<totalDoc>5<", strings.ToUpper(path.Base(scan)), strings.ToUpper(v.Extension.File.Hash)} {
+	for _, want := range []string{
+		"<codeNumber>12<",
+		"<codeNotation>NQ-HĐND<",
+		"Ban Quản lý chợ",
+		"<totalDoc>5<",
+		strings.ToUpper(path.Base(scan)),
+		strings.ToUpper(v.Extension.File.Hash),
+	} {
 		if !strings.Contains(metadata, want) || v.LacksTimestamp() {
 			t.Errorf("the package lacks %q; the minutes have %+v", want, v.Extension)
 		}
@@ -155,15 +198,22 @@ func TestIndexDoesNotCallATypedDocumentWithAnAnnexAScan(t *testing.T) { // [X5]
 	for progress := (protocol.Recognition{}); progress.Recognized == 0; time.Sleep(20 * time.Millisecond) {
 		o.call(clerk, http.MethodGet, report+"/recognition", nil, &progress)
 	}
-	request := protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: dossierMeeting, Dossier: protocol.Dossier{Office: "K26", Number: "05.VP", Retention: 1},
-		Documents: []protocol.DossierDocument{{Hash: path.Base(report), Issuer: "Sở Tài chính", Subject: "Báo cáo quý I"}}}
+	request := protocol.ExportRequest{
+		Kind:      protocol.ExportArchive,
+		Meeting:   dossierMeeting,
+		Dossier:   protocol.Dossier{Office: "K26", Number: "05.VP", Retention: 1},
+		Documents: []protocol.DossierDocument{{Hash: path.Base(report), Issuer: "Sở Tài chính", Subject: "Báo cáo quý I"}},
+	}
 	var text string
 	for name, data := range o.unzip(o.export(clerk, request)) {
 		if path.Ext(name) == ".pdf" && !bytes.Equal(data, merged) {
 			text += strings.Join(strings.Fields(o.requirePDFA(data)), " ")
 		}
 	}
-	if !strings.Contains(text, "của tài liệu ở trên") || strings.Contains(text, "của bản quét") || !strings.Contains(text, "SỞ TÀI CHÍNH") || !strings.Contains(text, "Báo cáo quý I") {
+	if !strings.Contains(text, "của tài liệu ở trên") ||
+		strings.Contains(text, "của bản quét") ||
+		!strings.Contains(text, "SỞ TÀI CHÍNH") ||
+		!strings.Contains(text, "Báo cáo quý I") {
 		t.Errorf("the copy and the index have: %s", text)
 	}
 }
@@ -193,7 +243,8 @@ func TestOwnTextOfAnOfficialDocumentKeepsItsWarnings(t *testing.T) { // [O16]
 	o := startDossierMeeting(t)
 	hash := path.Base(o.attach("a.docx", o.readTestFile("convert/office/testdata/comment-in-word.docx")))
 	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
-	minutes := document{office: o, meetingID: dossierMeeting}.of(official.Minutes, "").configure(official.Settings{Source: official.File{Hash: hash}})
+	minutes := document{office: o, meetingID: dossierMeeting}.of(official.Minutes, "").
+		configure(official.Settings{Source: official.File{Hash: hash}})
 	if got := minutes.status(clerk).Source.Omissions; len(got) != 2 {
 		t.Errorf("got %+v", got)
 	}
@@ -217,7 +268,8 @@ func (o *office) requirePDFA(file []byte) string {
 	o.must(err)
 	report := []byte("PASS")
 	if _, err := exec.LookPath("verapdf"); err == nil {
-		report, _ = exec.CommandContext(o.t.Context(), "verapdf", "--flavour", "2b", "--format", "text", "-v", name).Output() //nolint:gosec // as above
+		report, _ = exec.CommandContext(o.t.Context(), "verapdf", "--flavour", "2b", "--format", "text", "-v", name).
+			Output() //nolint:gosec // as above
 	}
 	if !bytes.HasPrefix(report, []byte("PASS")) || !bytes.Contains(file, []byte("pdfaid:part")) {
 		o.t.Errorf("%.100q is not PDF/A: %s", text, report)

@@ -107,7 +107,8 @@ func BenchmarkFiveYears(b *testing.B) {
 		if hasTarget {
 			verdict = map[bool]string{true: "yes", false: "**no**"}[ours <= maxRatio*bare || ours < fastEnough]
 		}
-		fmt.Printf("| %s | %d KB | %v | %v | %.2f | %s | %v | %v |\n", name, len(answer)/1000, ours, bare, float64(ours)/float64(bare), verdict, oursCPU, bareCPU)
+		fmt.Printf("| %s | %d KB | %v | %v | %.2f | %s | %v | %v |\n",
+			name, len(answer)/1000, ours, bare, float64(ours)/float64(bare), verdict, oursCPU, bareCPU)
 	}
 	fmt.Print("\n| Request | Answer | Ours | Bare SQL | Ratio | Target met | Our CPU | SQL CPU |\n|---|---|---|---|---|---|---|---|\n")
 	measure("statistics of a year, once, with an empty cache", "/v1/statistics?"+lastYear, countEventsSQL, true, 1)

@@ -22,7 +22,13 @@ func askForWrittenOpinions(o *office) (check func()) {
 	o.setTime(date(time.March, 22, 8, 0))
 	o.send(secretary, id, meeting.Create{Description: meeting.Description{Title: title, Purpose: meeting.ForOpinions}},
 		meeting.PlanConsultation{Title: title, Questions: []string{"Thông qua dự thảo Kế hoạch"}, Workdays: 3},
-		meeting.AttachDocument{Item: meeting.ConsultationItem, Document: "plan", Title: "Dự thảo Kế hoạch", Name: "tai-lieu.pdf", Hash: o.upload(secretary, "storm plan", 6)})
+		meeting.AttachDocument{
+			Item:     meeting.ConsultationItem,
+			Document: "plan",
+			Title:    "Dự thảo Kế hoạch",
+			Name:     "tai-lieu.pdf",
+			Hash:     o.upload(secretary, "storm plan", 6),
+		})
 	for _, person := range members {
 		p := meeting.Participant{Person: person, Member: true}
 		if person == chair {
@@ -47,7 +53,13 @@ func askForWrittenOpinions(o *office) (check func()) {
 	issuer := org.Unit{ID: "issuer", Name: "Văn phòng xã", Letterhead: org.Letterhead{Name: []string{"Văn phòng"}, Place: "Tân Minh"}}
 	o.call(secretary, http.MethodPost, "/v1/organization/changes", org.Change{Units: []org.Unit{issuer}}, nil)
 	issuing := org.Issuing{Issuer: issuer.ID, Symbol: "BC-VP", Signer: secretary, Capacity: []org.CapacityLine{{Title: "Chánh Văn phòng"}}}
-	o.call(secretary, http.MethodPut, summary+"settings", protocol.ConfigureOfficial{Version: 1, Settings: official.Settings{Issuing: issuing}}, nil)
+	o.call(
+		secretary,
+		http.MethodPut,
+		summary+"settings",
+		protocol.ConfigureOfficial{Version: 1, Settings: official.Settings{Issuing: issuing}},
+		nil,
+	)
 	o.call(secretary, http.MethodPost, summary+"submit", protocol.SubmitOfficial{Version: 1}, &status)
 	o.call(chair, http.MethodPost, summary+"approve", protocol.OfficialFile{Version: 1, Hash: status.Document.Latest().File.Hash}, nil)
 	return func() {

@@ -35,12 +35,22 @@ func motion(kind meeting.VoteKind, question string, draft meeting.DocumentID) me
 
 // feeDraft returns a draft resolution as a department writes it.
 func feeDraft(fee string) decree30.Document {
-	return decree30.Document{Kind: "NGHỊ QUYẾT", Subject: []string{"Về mức thu phí chợ"}, Recipients: []string{"Như Điều 2", "Lưu: VT"},
-		Head: decree30.Head{Issuer: []string{"HỘI ĐỒNG NHÂN DÂN", "THÀNH PHỐ HẢI LAM"}, Number: "……/NQ-HĐND",
-			PlaceAndDate: "Hải Lam, ngày … tháng … năm 2026", Draft: true},
-		Body: decree30.Paragraphs("Điều 1. Mức thu phí chợ là " + fee + " đồng một tháng.\nĐiều 2. Giao Ủy ban nhân dân thành phố thực hiện.\n" +
-			"Nghị quyết này được thông qua ngày … tháng 12 năm 2026./."),
-		Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}}}
+	return decree30.Document{
+		Kind:       "NGHỊ QUYẾT",
+		Subject:    []string{"Về mức thu phí chợ"},
+		Recipients: []string{"Như Điều 2", "Lưu: VT"},
+		Head: decree30.Head{
+			Issuer:       []string{"HỘI ĐỒNG NHÂN DÂN", "THÀNH PHỐ HẢI LAM"},
+			Number:       "……/NQ-HĐND",
+			PlaceAndDate: "Hải Lam, ngày … tháng … năm 2026",
+			Draft:        true,
+		},
+		Body: decree30.Paragraphs(
+			"Điều 1. Mức thu phí chợ là " + fee + " đồng một tháng.\nĐiều 2. Giao Ủy ban nhân dân thành phố thực hiện.\n" +
+				"Nghị quyết này được thông qua ngày … tháng 12 năm 2026./.",
+		),
+		Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}},
+	}
 }
 
 // vote holds an open vote. choices has the index of each deputy's option, or "-".
@@ -76,14 +86,29 @@ func prepareSession(o *office) {
 		return err
 	})
 	o.send(clerk, session,
-		meeting.Create{Description: meeting.Description{Title: "Kỳ họp thứ tư Hội đồng nhân dân thành phố khóa XVII",
-			Place: "Hội trường thành phố", Starts: sessionTime(9, 8, 0).UTC(), Body: official.CouncilBody}},
+		meeting.Create{Description: meeting.Description{
+			Title:  "Kỳ họp thứ tư Hội đồng nhân dân thành phố khóa XVII",
+			Place:  "Hội trường thành phố",
+			Starts: sessionTime(9, 8, 0).UTC(),
+			Body:   official.CouncilBody,
+		}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "trach", WholeMeetingGuest: true}},
 		item("opening", "Khai mạc", ""), item("fee", "Mức thu phí chợ", "trach"), item("budget", "Dự toán ngân sách năm 2027", "trach"),
 		item("election", "Bầu bổ sung Ủy viên Ủy ban nhân dân", "tuong"), complaint,
-		meeting.AttachDocument{Item: "fee", Document: "draft", Title: "Dự thảo Nghị quyết về mức thu phí chợ", Name: "phi.pdf",
-			Hash: o.uploadAs("phi.pdf", feeDraft("200.000").PDF)},
-		meeting.AttachDocument{Item: "budget", Document: "budget", Title: "Dự thảo Nghị quyết về dự toán năm 2027", Name: "du-toan.pdf", Hash: budget},
+		meeting.AttachDocument{
+			Item:     "fee",
+			Document: "draft",
+			Title:    "Dự thảo Nghị quyết về mức thu phí chợ",
+			Name:     "phi.pdf",
+			Hash:     o.uploadAs("phi.pdf", feeDraft("200.000").PDF),
+		},
+		meeting.AttachDocument{
+			Item:     "budget",
+			Document: "budget",
+			Title:    "Dự thảo Nghị quyết về dự toán năm 2027",
+			Name:     "du-toan.pdf",
+			Hash:     budget,
+		},
 		meeting.Publish{})
 }
 
@@ -91,7 +116,10 @@ func prepareSession(o *office) {
 func playFirstDay(o *office) {
 	o.send("an", session, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Nằm viện"})
 	o.setTime(sessionTime(9, 7, 45))
-	o.send(clerk, session, meeting.RecordPresence{People: append([]meeting.PersonID{clerk, "trach"}, deputies[:7]...), As: attendance.Present})
+	o.send(clerk, session, meeting.RecordPresence{
+		People: append([]meeting.PersonID{clerk, "trach"}, deputies[:7]...),
+		As:     attendance.Present,
+	})
 	o.setTime(sessionTime(9, 8, 0))
 	o.send(councilChairman, session, meeting.OpenSitting{})
 	o.startItem(sessionTime(9, 8, 5), "opening")
@@ -106,7 +134,12 @@ func playFirstDay(o *office) {
 	o.vote("fee", "amendment", motion(meeting.Amendment, "Giảm mức thu tại Điều 1 còn 150.000 đồng", "draft"), "01100-00-")
 	o.setTime(sessionTime(9, 11, 0))
 	o.send(councilChairman, session, meeting.EndSitting{})
-	o.send(clerk, session, meeting.ReplaceDocument{Item: "fee", Document: "draft", Name: "phi.pdf", Hash: o.uploadAs("phi.pdf", feeDraft("150.000").PDF)})
+	o.send(clerk, session, meeting.ReplaceDocument{
+		Item:     "fee",
+		Document: "draft",
+		Name:     "phi.pdf",
+		Hash:     o.uploadAs("phi.pdf", feeDraft("150.000").PDF),
+	})
 }
 
 // playSecondDay adopts both drafts, the budget after an annulled vote, and fills two seats in two rounds.
@@ -118,8 +151,13 @@ func playSecondDay(o *office) {
 	o.startItem(sessionTime(10, 8, 5), "fee")
 	o.vote("fee", "adoption", motion(meeting.Adoption, "Thông qua Nghị quyết về mức thu phí chợ", "draft"), "00200-000")
 	o.send(clerk, session, meeting.RecordConclusion{Item: "fee", Text: "Đề nghị Ủy ban nhân dân thành phố niêm yết mức thu tại các chợ."})
-	o.sendTask(councilChairman, task.Assign{Ref: task.Ref{Task: "post"}, Description: "Niêm yết mức thu mới", Due: "2026-12-31",
-		Assignee: task.Party{Person: "trach"}, Source: task.Source{Meeting: session, Item: "fee"}})
+	o.sendTask(councilChairman, task.Assign{
+		Ref:         task.Ref{Task: "post"},
+		Description: "Niêm yết mức thu mới",
+		Due:         "2026-12-31",
+		Assignee:    task.Party{Person: "trach"},
+		Source:      task.Source{Meeting: session, Item: "fee"},
+	})
 
 	o.startItem(sessionTime(10, 9, 0), "budget")
 	budget := motion(meeting.Adoption, "Thông qua Nghị quyết về dự toán năm 2027", "budget")
@@ -135,7 +173,11 @@ func playSecondDay(o *office) {
 	election.Poll.Rule.Seats = 2
 	election.Poll.Options = []poll.Option{{Label: "Ông Hà Thiện Lương"}, {Label: "Bà Trương Thị Lan Chi"}, {Label: "Ông Châu Bảo Toàn"}}
 	count := func(vote meeting.VoteID, invalid int, counts ...int) {
-		o.send(clerk, session, meeting.EnterManualTally{Item: "election", Vote: vote, Tally: poll.ManualTally{Counts: counts, Cast: 9, Invalid: invalid, Chairman: -1}})
+		o.send(clerk, session, meeting.EnterManualTally{
+			Item:  "election",
+			Vote:  vote,
+			Tally: poll.ManualTally{Counts: counts, Cast: 9, Invalid: invalid, Chairman: -1},
+		})
 		o.send(councilChairman, session, meeting.AnnounceVote{Item: "election", Vote: vote})
 	}
 	o.send(clerk, session, meeting.PrepareVote{Item: "election", Vote: "round1", Plan: election},
@@ -165,13 +207,23 @@ var sessionDocuments = map[string][]string{
 	"notice complaint":         {"02/TB-HĐND", "tố cáo đến Thanh tra", "!Niêm yết"},
 	"resolution fee.amendment": {"01/NQ-HĐND", "150.000", "!200.000"},
 	"resolution budget.first":  {"02/NQ-HĐND", "48.350 tỷ", "215/TTr-UBND"},
-	"resolution election.round1": {"03/NQ-HĐND", "KHÓA XVII, KỲ HỌP THỨ TƯ", "đối với: Ông Hà Thiện Lương; Bà Trương Thị Lan Chi", "!Toàn|thông qua",
-		"này. Nội dung Nghị quyết này đã được Hội đồng nhân dân thành phố Hải Lam khóa XVII, kỳ họp thứ tư quyết định ngày 10 tháng 12"},
-	"vote_protocol opening.agenda":  {"03/BB-HĐND", "7/9"},
-	"vote_protocol fee.amendment":   {"04/BB-HĐND", "bản 1", "kể cả người vắng: 8", "Gia đình kinh doanh"},
-	"vote_protocol fee.adoption":    {"05/BB-HĐND", "bản 2", "7/9 đại biểu"},
-	"vote_protocol budget.second":   {"06/BB-HĐND", "8/9"},
-	"vote_protocol election.round1": {"07/BB-HĐND", "Ban kiểm phiếu", "không hợp lệ: 1", "Trúng cử: Ông Hà Thiện Lương .6 phiếu.; còn thiếu 1"},
+	"resolution election.round1": {
+		"03/NQ-HĐND",
+		"KHÓA XVII, KỲ HỌP THỨ TƯ",
+		"đối với: Ông Hà Thiện Lương; Bà Trương Thị Lan Chi",
+		"!Toàn|thông qua",
+		"này. Nội dung Nghị quyết này đã được Hội đồng nhân dân thành phố Hải Lam khóa XVII, kỳ họp thứ tư quyết định ngày 10 tháng 12",
+	},
+	"vote_protocol opening.agenda": {"03/BB-HĐND", "7/9"},
+	"vote_protocol fee.amendment":  {"04/BB-HĐND", "bản 1", "kể cả người vắng: 8", "Gia đình kinh doanh"},
+	"vote_protocol fee.adoption":   {"05/BB-HĐND", "bản 2", "7/9 đại biểu"},
+	"vote_protocol budget.second":  {"06/BB-HĐND", "8/9"},
+	"vote_protocol election.round1": {
+		"07/BB-HĐND",
+		"Ban kiểm phiếu",
+		"không hợp lệ: 1",
+		"Trúng cử: Ông Hà Thiện Lương .6 phiếu.; còn thiếu 1",
+	},
 	"vote_protocol election.round2": {"08/BB-HĐND", "cần bầu: 1", "sau 2 vòng bầu. Trúng cử: Ông Hà Thiện Lương, Bà Trương"},
 }
 
@@ -195,7 +247,11 @@ func TestCouncilSession(t *testing.T) {
 		if d.ref.Type != official.Invitation {
 			d.approve().issue()
 		}
-		patterns := append(want[1:], "^HỘI ĐỒNG NHÂN DÂN", "Trần Đình Huấn", "!…|DỰ THẢO|ỦY BAN NHÂN DÂN|chưa duyệt|Nằm viện|\\d thành viên")
+		patterns := append(want[1:],
+			"^HỘI ĐỒNG NHÂN DÂN",
+			"Trần Đình Huấn",
+			"!…|DỰ THẢO|ỦY BAN NHÂN DÂN|chưa duyệt|Nằm viện|\\d thành viên",
+		)
 		if d.ref.Item == "" {
 			patterns = append(patterns, "!tố cáo")
 		}
@@ -206,6 +262,9 @@ func TestCouncilSession(t *testing.T) {
 		}
 	}
 	d.of(official.Resolution, "fee.amendment").file("trong") // of the People's Committee, which is a recipient
-	o.verifyExport(clerk, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: session,
-		Dossier: protocol.Dossier{Office: "K26", Number: "04.VP", Retention: 1}})
+	o.verifyExport(clerk, protocol.ExportRequest{
+		Kind:    protocol.ExportArchive,
+		Meeting: session,
+		Dossier: protocol.Dossier{Office: "K26", Number: "04.VP", Retention: 1},
+	})
 }

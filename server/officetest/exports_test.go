@@ -19,7 +19,11 @@ func exportTheQuarter(o *office) (check func()) {
 	if !bytes.HasSuffix(pack, []byte("%%EOF\n")) {
 		o.t.Errorf("the pack has %d bytes and no end", len(pack))
 	}
-	o.verifyExport(secretary, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: "january", Dossier: protocol.Dossier{Office: "H26.12", Number: "01.VP", Retention: 1}})
+	o.verifyExport(secretary, protocol.ExportRequest{
+		Kind:    protocol.ExportArchive,
+		Meeting: "january",
+		Dossier: protocol.Dossier{Office: "H26.12", Number: "01.VP", Retention: 1},
+	})
 	everything := protocol.ExportRequest{Kind: protocol.ExportData}
 	before := o.verifyExport(secretary, everything)
 	if own := o.verifyExport(finance, everything); own.Logs <= len(regularMeetings) {

@@ -63,7 +63,13 @@ func writeHistory(b *testing.B, room *servertest.Room) {
 	client := signIn(b, room, secretary)
 	for i := range 2 * itemsPerMeeting {
 		var file protocol.UploadResponse
-		h.must(client.Call(b.Context(), http.MethodPost, "/v1/documents?name=a.pdf", servertest.PDF(fmt.Sprint("document ", i), pageTurnsPerItem), &file))
+		h.must(client.Call(
+			b.Context(),
+			http.MethodPost,
+			"/v1/documents?name=a.pdf",
+			servertest.PDF(fmt.Sprint("document ", i), pageTurnsPerItem),
+			&file,
+		))
 		h.files = append(h.files, file.Hash)
 	}
 	if len(h.registry.Roster().State().Org.Units) == 0 {
@@ -90,7 +96,11 @@ func (h *history) addOrganization() {
 		structure.Positions = append(structure.Positions, org.Position{Person: staffID(n), Unit: unitID(n), Title: "Chuyên viên"})
 	}
 	for n := range historyBodies {
-		body := org.Body{ID: org.BodyID(fmt.Sprint("b", n)), Name: fmt.Sprint("Ban số ", n), Members: []org.Membership{{Person: chair, Role: org.Chairman}}}
+		body := org.Body{
+			ID:      org.BodyID(fmt.Sprint("b", n)),
+			Name:    fmt.Sprint("Ban số ", n),
+			Members: []org.Membership{{Person: chair, Role: org.Chairman}},
+		}
 		for i := range membersPerBody - 1 {
 			body.Members = append(body.Members, org.Membership{Person: staffID(n*membersPerBody + i)})
 		}
@@ -103,12 +113,23 @@ func (h *history) addOrganization() {
 func (h *history) send(person meeting.PersonID, id string, commands ...meeting.Command) {
 	for _, c := range commands {
 		h.pending.Add(1)
-		h.must(h.registry.Submit(h.b.Context(), id, engine.Command{Key: newCommandKey(person), Actor: meeting.Actor{Person: person}, Payload: c, OnResult: func(r engine.CommandResult) {
-			defer h.pending.Done()
-			if r.Code != "" {
-				h.b.Errorf("%s in %s: %s %s", c.Kind(), id, r.Code, r.RefusalSubject)
-			}
-		}}))
+		h.must(
+			h.registry.Submit(
+				h.b.Context(),
+				id,
+				engine.Command{
+					Key:     newCommandKey(person),
+					Actor:   meeting.Actor{Person: person},
+					Payload: c,
+					OnResult: func(r engine.CommandResult) {
+						defer h.pending.Done()
+						if r.Code != "" {
+							h.b.Errorf("%s in %s: %s %s", c.Kind(), id, r.Code, r.RefusalSubject)
+						}
+					},
+				},
+			),
+		)
 	}
 }
 
@@ -129,7 +150,15 @@ func (h *history) holdMeeting(n int, starts time.Time) {
 	id := fmt.Sprint("m", n)
 	body := org.BodyID(fmt.Sprint("b", n%historyBodies))
 	h.setTime(starts.Add(-12 * time.Hour))
-	h.send(secretary, id, meeting.Create{Description: meeting.Description{Title: fmt.Sprint("Phiên họp thường kỳ số ", n), Place: "Phòng họp số 1", Starts: starts, Body: body, HostUnit: unitID(n)}})
+	h.send(secretary, id, meeting.Create{
+		Description: meeting.Description{
+			Title:    fmt.Sprint("Phiên họp thường kỳ số ", n),
+			Place:    "Phòng họp số 1",
+			Starts:   starts,
+			Body:     body,
+			HostUnit: unitID(n),
+		},
+	})
 	var voters, guests []meeting.PersonID
 	for _, m := range h.registry.Roster().State().Org.MembersOn(body, org.DateOf(starts)) {
 		voters = append(voters, m.Person)
@@ -143,10 +172,18 @@ func (h *history) holdMeeting(n int, starts time.Time) {
 	items := make([]meeting.ItemID, itemsPerMeeting)
 	for i := range items {
 		items[i] = meeting.ItemID(fmt.Sprint("i", i))
-		h.send(secretary, id, meeting.AddItem{ID: items[i], Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Báo cáo tình hình thực hiện kế hoạch", Unit: unitName(n + i)}},
+		h.send(
+			secretary,
+			id,
+			meeting.AddItem{
+				ID:      items[i],
+				Type:    meeting.ItemDecide,
+				Details: meeting.ItemDetails{Title: "Báo cáo tình hình thực hiện kế hoạch", Unit: unitName(n + i)},
+			},
 			meeting.AttachDocument{Item: items[i], Document: "a", Title: "Tờ trình", Name: "a.pdf", Hash: h.files[2*i]},
 			meeting.AttachDocument{Item: items[i], Document: "b", Title: "Dự thảo", Name: "b.pdf", Hash: h.files[2*i+1]},
-			meeting.PrepareVote{Item: items[i], Vote: "v", Plan: plan})
+			meeting.PrepareVote{Item: items[i], Vote: "v", Plan: plan},
+		)
 	}
 	h.send(secretary, id, meeting.Publish{})
 	h.setTime(starts)
@@ -161,7 +198,13 @@ func (h *history) holdMeeting(n int, starts time.Time) {
 		for _, voter := range voters {
 			h.send(voter, id, meeting.CastVote{Item: item, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}})
 		}
-		h.send(chair, id, meeting.CloseVote{Item: item, Vote: "v"}, meeting.AnnounceVote{Item: item, Vote: "v"}, meeting.GiveFloor{Item: item, To: guests[i]})
+		h.send(
+			chair,
+			id,
+			meeting.CloseVote{Item: item, Vote: "v"},
+			meeting.AnnounceVote{Item: item, Vote: "v"},
+			meeting.GiveFloor{Item: item, To: guests[i]},
+		)
 		h.setTime(starts.Add(time.Duration(i+1) * 30 * time.Minute))
 	}
 	h.send(chair, id, meeting.Close{})
@@ -173,8 +216,13 @@ func (h *history) holdMeeting(n int, starts time.Time) {
 
 func (h *history) assignTask(source task.Source, assignee meeting.PersonID, isDone bool) {
 	ref := task.Ref{Task: task.ID(source.Meeting + string(source.Item))}
-	commands := []task.Command{task.Assign{Ref: ref, Description: "Hoàn thiện dự thảo theo ý kiến tại phiên họp", Due: string(org.DateOf(h.room.Now().AddDate(0, 0, 14))),
-		Assignee: task.Party{Person: assignee}, Source: source}}
+	commands := []task.Command{task.Assign{
+		Ref:         ref,
+		Description: "Hoàn thiện dự thảo theo ý kiến tại phiên họp",
+		Due:         string(org.DateOf(h.room.Now().AddDate(0, 0, 14))),
+		Assignee:    task.Party{Person: assignee},
+		Source:      source,
+	}}
 	if isDone {
 		commands = append(commands, task.Confirm{Ref: ref})
 	}

@@ -29,11 +29,22 @@ func holdRegularMeetings(o *office) (check func()) {
 		o.setTime(starts.AddDate(0, 0, -9))
 		prepareMeeting(o, id, starts)
 		o.setTime(reportAt)
-		o.send(secretary, id, meeting.AttachDocument{Item: "economy", Document: "report", Title: "Báo cáo kinh tế - xã hội", Name: "tai-lieu.pdf", Hash: o.upload(secretary, "report "+id, 10)})
+		o.send(secretary, id, meeting.AttachDocument{
+			Item:     "economy",
+			Document: "report",
+			Title:    "Báo cáo kinh tế - xã hội",
+			Name:     "tai-lieu.pdf",
+			Hash:     o.upload(secretary, "report "+id, 10),
+		})
 		runMeeting(o, id, starts, present)
 		ref := task.Ref{Task: task.ID(id)}
-		o.sendTask(chair, task.Assign{Ref: ref, Description: "Rà soát tiến độ giải ngân", Due: starts.AddDate(0, 0, []int{7, 2, 60}[i]).Format(time.DateOnly),
-			Assignee: task.Party{Person: finance}, Source: task.Source{Meeting: id, Item: "economy"}})
+		o.sendTask(chair, task.Assign{
+			Ref:         ref,
+			Description: "Rà soát tiến độ giải ngân",
+			Due:         starts.AddDate(0, 0, []int{7, 2, 60}[i]).Format(time.DateOnly),
+			Assignee:    task.Party{Person: finance},
+			Source:      task.Source{Meeting: id, Item: "economy"},
+		})
 		if i < 2 {
 			o.setTime(starts.AddDate(0, 0, 6))
 			o.sendTask(chair, task.Confirm{Ref: ref})
@@ -53,13 +64,33 @@ func holdRegularMeetings(o *office) (check func()) {
 // chair and the secretary may see. The second item has a document of 4 pages.
 func prepareMeeting(o *office, id string, starts time.Time) {
 	o.send(secretary, id, meeting.Create{Description: meeting.Description{
-		Title: fmt.Sprintf("Phiên họp thường kỳ tháng %d", starts.Month()), Place: "Phòng họp số 1", Starts: starts.UTC(), Body: committee}})
+		Title:  fmt.Sprintf("Phiên họp thường kỳ tháng %d", starts.Month()),
+		Place:  "Phòng họp số 1",
+		Starts: starts.UTC(),
+		Body:   committee,
+	}})
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question = "Thông qua nhiệm vụ trọng tâm tháng tới"
 	o.send(secretary, id,
-		meeting.AddItem{ID: "economy", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Tình hình kinh tế - xã hội", Unit: "Phòng Kinh tế", Reporter: finance}},
-		meeting.AddItem{ID: "staff", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Công tác cán bộ"}, Restricted: true, Audience: []meeting.PersonID{chair, secretary}},
-		meeting.AttachDocument{Item: "staff", Document: "list", Title: "Danh sách cán bộ", Name: "tai-lieu.pdf", Hash: o.upload(secretary, "staff "+id, 4)},
+		meeting.AddItem{
+			ID:      "economy",
+			Type:    meeting.ItemDecide,
+			Details: meeting.ItemDetails{Title: "Tình hình kinh tế - xã hội", Unit: "Phòng Kinh tế", Reporter: finance},
+		},
+		meeting.AddItem{
+			ID:         "staff",
+			Type:       meeting.ItemDiscuss,
+			Details:    meeting.ItemDetails{Title: "Công tác cán bộ"},
+			Restricted: true,
+			Audience:   []meeting.PersonID{chair, secretary},
+		},
+		meeting.AttachDocument{
+			Item:     "staff",
+			Document: "list",
+			Title:    "Danh sách cán bộ",
+			Name:     "tai-lieu.pdf",
+			Hash:     o.upload(secretary, "staff "+id, 4),
+		},
 		meeting.PrepareVote{Item: "economy", Vote: "plan", Plan: plan},
 		meeting.Publish{})
 }

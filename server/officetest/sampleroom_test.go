@@ -117,7 +117,11 @@ func (d document) issue() document {
 	for _, role := range d.ref.Type.SignerRoles() {
 		switch role {
 		case official.SecretarySigner:
-			d.sign(role, roster.SetCertificate{Person: v.Signers.Secretary.Person, Subject: v.Signers.Secretary.Name}, signtest.SignatureImage())
+			d.sign(
+				role,
+				roster.SetCertificate{Person: v.Signers.Secretary.Person, Subject: v.Signers.Secretary.Name},
+				signtest.SignatureImage(),
+			)
 		case official.ChairSigner:
 			d.sign(role, roster.SetCertificate{Person: v.Signers.Chair.Person, Subject: v.Signers.Chair.Name}, signtest.SignatureImage())
 		case official.Seal:
@@ -138,8 +142,11 @@ func (d document) sign(role official.SignerRole, holder roster.SetCertificate, i
 	holder.Fingerprint = roster.FingerprintOf(key.Certificate.Raw)
 	d.call(clerk, http.MethodPut, "/v1/signing-certificates", holder, nil)
 	var progress protocol.SigningProgress
-	d.call(signer, http.MethodPost, d.path("/signing"), protocol.BeginSigning{Certificates: key.Chain(), Image: image,
-		SigningTarget: protocol.SigningTarget{Version: 1, Hash: d.version().LatestFile().Hash, Role: role}}, &progress)
+	d.call(signer, http.MethodPost, d.path("/signing"), protocol.BeginSigning{
+		Certificates:  key.Chain(),
+		Image:         image,
+		SigningTarget: protocol.SigningTarget{Version: 1, Hash: d.version().LatestFile().Hash, Role: role},
+	}, &progress)
 	for progress.Digest != nil {
 		signed := protocol.SignedDigest{Digest: progress.Digest, Signature: key.Sign(progress.Digest)}
 		progress.Digest = nil

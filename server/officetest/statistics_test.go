@@ -18,11 +18,28 @@ func reportOnQuarter(o *office) (check func()) {
 		var got, forMember protocol.Statistics
 		o.call(chair, http.MethodGet, "/v1/statistics?"+quarter, nil, &got)
 		got.Total.Minutes = (got.Total.Minutes + 5) / 10 * 10 // the server's clock runs on between the commands
-		want := (protocol.MeetingFigures{Meetings: 3, Sittings: 3, Minutes: 360, TimedMeetings: 3, Speeches: 3, MeetingsWithSpeeches: 3, Expected: 15, Attended: 14, Pages: 30, PagesNotPrinted: 140})
+		want := (protocol.MeetingFigures{
+			Meetings:             3,
+			Sittings:             3,
+			Minutes:              360,
+			TimedMeetings:        3,
+			Speeches:             3,
+			MeetingsWithSpeeches: 3,
+			Expected:             15,
+			Attended:             14,
+			Pages:                30,
+			PagesNotPrinted:      140,
+		})
 		if got.Total != want {
 			o.t.Errorf("totals: %+v, want %+v", got.Total, want)
 		}
-		if want := (protocol.UnitFigures{Documents: 3, LateDocuments: 1, TasksOnTime: 1, TasksLate: 1, TasksOpen: 1}); got.UnitTotal != want || got.RestrictedItems != 3 {
+		if want := (protocol.UnitFigures{
+			Documents:     3,
+			LateDocuments: 1,
+			TasksOnTime:   1,
+			TasksLate:     1,
+			TasksOpen:     1,
+		}); got.UnitTotal != want || got.RestrictedItems != 3 {
 			o.t.Errorf("%d restricted items and %+v, want 3 and %+v", got.RestrictedItems, got.UnitTotal, want)
 		}
 		var all protocol.Statistics // without the member who left before answering
@@ -43,7 +60,13 @@ func reportOnQuarter(o *office) (check func()) {
 			o.t.Error("the PDF or the workbook has the wrong format")
 		}
 		text := decree30test.DOCXText(o.t, docx)
-		for _, want := range []string{"XÃ TÂN MINH", "có mặt 14/15 lượt", "3 lượt phát biểu của 1 người", "3 cuộc biểu quyết công khai", "Phạm Văn Dũng\nTrưởng Công an xã\n0\n3\n0\n0\n"} {
+		for _, want := range []string{
+			"XÃ TÂN MINH",
+			"có mặt 14/15 lượt",
+			"3 lượt phát biểu của 1 người",
+			"3 cuộc biểu quyết công khai",
+			"Phạm Văn Dũng\nTrưởng Công an xã\n0\n3\n0\n0\n",
+		} {
 			if !strings.Contains(text, want) {
 				o.t.Errorf("the report lacks %q:\n%s", want, text)
 			}

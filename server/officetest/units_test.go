@@ -27,14 +27,30 @@ func setUpUnits(o *office) (check func()) {
 	for _, person := range members[1:] {
 		body.Members = append(body.Members, org.Membership{Person: person})
 	}
-	o.call(secretary, http.MethodPost, "/v1/organization/changes", org.Change{Bodies: []org.Body{body},
+	o.call(secretary, http.MethodPost, "/v1/organization/changes", org.Change{
+		Bodies: []org.Body{body},
 		Units: []org.Unit{{ID: "commune", Name: "UBND xã Tân Minh", Letterhead: letterhead},
 			{ID: "economy", Parent: "commune", Name: "Phòng Kinh tế", Admins: []org.PersonID{finance}}},
-		Positions: []org.Position{{Person: finance, Unit: "economy", Title: "Trưởng phòng"}}}, nil)
-	o.call(finance, http.MethodPost, "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: clerk, Name: "Vũ Thị Chi", Order: 20}, PIN: servertest.PIN,
-		Positions: []org.Position{{Unit: "economy", Title: "Chuyên viên"}}}, nil)
-	o.send(secretary, id, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 4", Body: committee, Starts: date(time.April, 20, 8, 0).UTC()}},
-		meeting.InviteUnit{Unit: "economy"}, meeting.Publish{})
+		Positions: []org.Position{{Person: finance, Unit: "economy", Title: "Trưởng phòng"}},
+	}, nil)
+	o.call(finance, http.MethodPost, "/v1/people", protocol.CreatePersonRequest{
+		Person:    roster.Person{ID: clerk, Name: "Vũ Thị Chi", Order: 20},
+		PIN:       servertest.PIN,
+		Positions: []org.Position{{Unit: "economy", Title: "Chuyên viên"}},
+	}, nil)
+	o.send(
+		secretary,
+		id,
+		meeting.Create{
+			Description: meeting.Description{
+				Title:  "Phiên họp thường kỳ tháng 4",
+				Body:   committee,
+				Starts: date(time.April, 20, 8, 0).UTC(),
+			},
+		},
+		meeting.InviteUnit{Unit: "economy"},
+		meeting.Publish{},
+	)
 	o.send(finance, id, meeting.NameAttendees{Unit: "economy", People: []meeting.PersonID{clerk}})
 	o.call(finance, http.MethodPut, "/v1/people/"+clerk+"/lock", protocol.AccountLock{On: true}, nil)
 	return func() {

@@ -26,7 +26,13 @@ func NewWithPostgreSQL(t testing.TB, url string) *Room {
 		}
 	})
 	r := newRoom(t, t.TempDir(), time.Time{}, app.Dependencies{
-		EventLog: db.Log(), Accounts: db.Accounts(), AuditStore: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue(),
+		EventLog:   db.Log(),
+		Accounts:   db.Accounts(),
+		AuditStore: db.AuditLog(),
+		KV:         db.KVStore(),
+		Documents:  db.Documents(),
+		Notes:      db.Notes(),
+		Mail:       db.MailQueue(),
 	})
 	r.Stop()
 	remote, err := db.Blobs(ctx)

@@ -15,7 +15,12 @@ func (r *Room) SendReminders() map[string]string {
 	r.t.Helper()
 	sent := mailRecorder{r, map[string]string{}}
 	s := reminder.Service{
-		Tasks: r.services.Registry.Tasks(), Settings: r.settings, Notifier: reminder.EmailNotifier{Queue: sent, Roster: r.services.Registry.Roster().State}, Now: r.services.Clock.Now, IsPaused: r.services.Clock.IsInDoubt, Log: slog.New(slog.DiscardHandler),
+		Tasks:    r.services.Registry.Tasks(),
+		Settings: r.settings,
+		Notifier: reminder.EmailNotifier{Queue: sent, Roster: r.services.Registry.Roster().State},
+		Now:      r.services.Clock.Now,
+		IsPaused: r.services.Clock.IsInDoubt,
+		Log:      slog.New(slog.DiscardHandler),
 	}
 	if err := s.SendDue(context.Background()); err != nil {
 		r.t.Fatal(err)

@@ -76,7 +76,10 @@ func SignedPDF(t testing.TB) (file, caCertificate, revocationList []byte) {
 	ca := signaturetest.NewCA(t, "CA của tỉnh")
 	signer := ca.Issue(t, SignerName, "", 2024, 2029)
 	revokedAt := time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC)
-	return PDF(TitleSigned+certificateMarker+hex.EncodeToString(signer.Certificate.Raw), 1), ca.Certificate.Raw, ca.RevocationList(t, revokedAt, signer.Revocation(revokedAt, 0))
+	return PDF(
+		TitleSigned+certificateMarker+hex.EncodeToString(signer.Certificate.Raw),
+		1,
+	), ca.Certificate.Raw, ca.RevocationList(t, revokedAt, signer.Revocation(revokedAt, 0))
 }
 
 // Renderer is a fake document.Renderer for files made by PDF. It renders each page in its own shade of gray.
@@ -131,7 +134,11 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 	if err != nil {
 		return document.Info{}, err
 	}
-	info := document.Info{Title: title, MissingGlyphs: strings.HasPrefix(title, TitlePrefixMissingGlyphs), Outline: []document.OutlineEntry{{Title: title, Page: 1}}}
+	info := document.Info{
+		Title:         title,
+		MissingGlyphs: strings.HasPrefix(title, TitlePrefixMissingGlyphs),
+		Outline:       []document.OutlineEntry{{Title: title, Page: 1}},
+	}
 	info.Comments = []document.Comment{{Page: 1, Text: title}}
 	info.CommentCount = 1
 	if strings.Contains(title, TitleSigned) {
@@ -309,7 +316,9 @@ func (r recognizer) Recognize(context.Context, document.Size, func(int) (documen
 func pageTextAbout(topic string) (out document.Text) {
 	for i := range 10 {
 		line := fmt.Sprintf("Line %c tells what there is to know of %s and of nothing else", 'a'+i, topic)
-		out.Lines = append(out.Lines, document.Line{Words: []document.Word{{Text: line, Box: document.Box{X: 72, Y: 72 + 20*float32(i), W: 400, H: 12}}}})
+		out.Lines = append(out.Lines, document.Line{
+			Words: []document.Word{{Text: line, Box: document.Box{X: 72, Y: 72 + 20*float32(i), W: 400, H: 12}}},
+		})
 	}
 	return out
 }

@@ -107,7 +107,13 @@ func People() []roster.Person {
 }
 
 // Office holds the answers for the office that AddOffice sets up.
-var Office = official.Office{Level: official.City, Place: "Hải Lam", Chairman: Chair, CouncilChairman: Delegate, HeadOfOffice: Secretary}
+var Office = official.Office{
+	Level:           official.City,
+	Place:           "Hải Lam",
+	Chairman:        Chair,
+	CouncilChairman: Delegate,
+	HeadOfOffice:    Secretary,
+}
 
 // AddOffice confirms the proposal for Office, so that the room can issue documents. The units and bodies have the IDs
 // that package official declares. Each body has only its chairman as a member.
@@ -166,8 +172,13 @@ func OpenWithTools(t testing.TB, dir string, now time.Time, pool *pdf.Pool, conv
 // sqliteStores returns the stores of db, some of them wrapped for fault injection.
 func sqliteStores(db *sqlite.DB) app.Dependencies {
 	return app.Dependencies{
-		EventLog: &sqlitetest.FaultyLog{Log: db.Log()}, Accounts: &sqlitetest.FaultyAccounts{Store: db.Accounts()},
-		AuditStore: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue(),
+		EventLog:   &sqlitetest.FaultyLog{Log: db.Log()},
+		Accounts:   &sqlitetest.FaultyAccounts{Store: db.Accounts()},
+		AuditStore: db.AuditLog(),
+		KV:         db.KVStore(),
+		Documents:  db.Documents(),
+		Notes:      db.Notes(),
+		Mail:       db.MailQueue(),
 	}
 }
 
@@ -194,7 +205,10 @@ func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *
 	deps.Logger = slog.New(slog.DiscardHandler)
 	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", deps: deps}
 	r.deps.ClockSource = r.clockSource()
-	r.deps.CheckNetwork = func(context.Context) []string { problems, _ := r.NetworkProblems.Load().([]string); return problems }
+	r.deps.CheckNetwork = func(context.Context) []string {
+		problems, _ := r.NetworkProblems.Load().([]string)
+		return problems
+	}
 	if !now.IsZero() {
 		r.AdvanceClock(time.Until(now))
 	}
@@ -248,16 +262,37 @@ func (r *Room) Start() {
 	jobs.Go(func() { r.services.Erasure.Run(ctx) })
 	figures := statistics.New(r.services.Registry, r.services.KV, "test")
 	jobs.Go(func() { figures.Run(ctx) })
-	r.stopJobs = func() { cancel(); jobs.Wait() }
+	r.stopJobs = func() {
+		cancel()
+		jobs.Wait()
+	}
 	provider, err := r.services.OpenIdentityProvider(ctx, r.services.Clock.Now, r.deps.Logger)
 	if err != nil {
 		r.t.Fatal(err)
 	}
 	r.web, err = web.New(web.Config{
-		Identity: provider,
-		Registry: r.services.Registry, Accounts: r.services.Accounts, AuditLog: r.services.AuditLog, KV: r.services.KV, Documents: r.services.Documents, Notes: r.services.Notes, Mail: mailQueue, Annotator: r.annotator(), Ballots: r.services.Ballots, RoomID: r.ID, ProgramVersion: "test",
-		Fingerprint: identity.Fingerprint(), FingerprintCode: identity.ShortFingerprint(), CACertPEM: identity.CertificatePEM(), Certificates: identity, Now: r.services.Clock.Now,
-		Metrics: metrics, Gatherer: metrics, APIKeys: apiKeys, Webhooks: webhooks, Statistics: figures,
+		Identity:          provider,
+		Registry:          r.services.Registry,
+		Accounts:          r.services.Accounts,
+		AuditLog:          r.services.AuditLog,
+		KV:                r.services.KV,
+		Documents:         r.services.Documents,
+		Notes:             r.services.Notes,
+		Mail:              mailQueue,
+		Annotator:         r.annotator(),
+		Ballots:           r.services.Ballots,
+		RoomID:            r.ID,
+		ProgramVersion:    "test",
+		Fingerprint:       identity.Fingerprint(),
+		FingerprintCode:   identity.ShortFingerprint(),
+		CACertPEM:         identity.CertificatePEM(),
+		Certificates:      identity,
+		Now:               r.services.Clock.Now,
+		Metrics:           metrics,
+		Gatherer:          metrics,
+		APIKeys:           apiKeys,
+		Webhooks:          webhooks,
+		Statistics:        figures,
 		Erasure:           r.services.Erasure,
 		Approvals:         r.services.Approvals,
 		Confidential:      r.services.Confidential,
@@ -304,8 +339,15 @@ func (r *Room) annotator() api.Annotator {
 
 func (r *Room) newMailQueue() *mailqueue.Service {
 	r.t.Helper()
-	mailQueue := mailqueue.New(mailqueue.Config{Store: r.services.Mail, KV: r.services.KV, From: mail.Address{Name: "Văn phòng"}, Now: r.services.Clock.Now, IsClockInDoubt: r.services.Clock.IsInDoubt,
-		Hold: r.services.Restore, Log: r.deps.Logger})
+	mailQueue := mailqueue.New(mailqueue.Config{
+		Store:          r.services.Mail,
+		KV:             r.services.KV,
+		From:           mail.Address{Name: "Văn phòng"},
+		Now:            r.services.Clock.Now,
+		IsClockInDoubt: r.services.Clock.IsInDoubt,
+		Hold:           r.services.Restore,
+		Log:            r.deps.Logger,
+	})
 	if !r.WithoutMail {
 		mailQueue.Fixed = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}
 		mailQueue.From.Address = "vanphong@hailam.gov.vn"

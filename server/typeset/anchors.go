@@ -50,7 +50,13 @@ func (d *Doc) LocatedParagraph(text string, p ParagraphStyle) Anchor {
 func (d *Doc) anchorAt(x, y, width, height float64) Anchor {
 	_, pageHeight := d.PageSize()
 	points := func(mm float64) float64 { return math.Round(mm*pointsPerMM*100) / 100 }
-	return Anchor{Page: d.pdf.PageNo(), X: points(x), Y: points(pageHeight - y - height), Width: points(width), Height: points(height)}
+	return Anchor{
+		Page:   d.pdf.PageNo(),
+		X:      points(x),
+		Y:      points(pageHeight - y - height),
+		Width:  points(width),
+		Height: points(height),
+	}
 }
 
 // signatureAnchor returns the place for a signature whose empty space starts at top.

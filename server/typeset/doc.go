@@ -110,8 +110,12 @@ func orientation(landscape bool) string {
 
 // fontFilesByFamilyAndStyle maps a pair of font family and style to the contents of the font file.
 var fontFilesByFamilyAndStyle = map[[2]string][]byte{
-	{"tinos", ""}: fonts.TinosRegular, {"tinos", "B"}: fonts.TinosBold, {"tinos", "I"}: fonts.TinosItalic, {"tinos", "BI"}: fonts.TinosBoldItalic,
-	{"noto", ""}: fonts.NotoSansRegular, {"noto", "B"}: fonts.NotoSansBold,
+	{"tinos", ""}:   fonts.TinosRegular,
+	{"tinos", "B"}:  fonts.TinosBold,
+	{"tinos", "I"}:  fonts.TinosItalic,
+	{"tinos", "BI"}: fonts.TinosBoldItalic,
+	{"noto", ""}:    fonts.NotoSansRegular,
+	{"noto", "B"}:   fonts.NotoSansBold,
 }
 
 // useFont selects a font. Fonts are loaded only on first use, because loading a font takes longer than typesetting a

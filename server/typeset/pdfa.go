@@ -23,7 +23,11 @@ const pdfProducerName = "phonghop"
 func (d *Doc) outputPDFA() ([]byte, error) {
 	d.pdf.SetProducer(pdfProducerName, false)
 	d.pdf.SetXmpMetadata(XMPMetadata(d.opt))
-	d.pdf.AddOutputIntent(fpdf.OutputIntentType{SubtypeIdent: fpdf.OutputIntent_GTS_PDFA1, OutputConditionIdentifier: "sRGB", ICCProfile: SRGBProfile()})
+	d.pdf.AddOutputIntent(fpdf.OutputIntentType{
+		SubtypeIdent:              fpdf.OutputIntent_GTS_PDFA1,
+		OutputConditionIdentifier: "sRGB",
+		ICCProfile:                SRGBProfile(),
+	})
 	var out bytes.Buffer
 	if err := d.pdf.Output(&out); err != nil {
 		return nil, err
@@ -87,8 +91,12 @@ func SRGBProfile() []byte {
 		{"desc", "desc" + encodeBigEndianUint32s(0, 5) + "sRGB\x00" + strings.Repeat("\x00", 78)}, // empty Unicode and Macintosh names
 		{"cprt", "text" + encodeBigEndianUint32s(0) + "No copyright\x00"},
 		{"wtpt", white},
-		{"rXYZ", iccXYZ(0.43607, 0.22249, 0.01392)}, {"gXYZ", iccXYZ(0.38515, 0.71687, 0.09708)}, {"bXYZ", iccXYZ(0.14307, 0.06061, 0.71410)},
-		{"rTRC", curve}, {"gTRC", curve}, {"bTRC", curve},
+		{"rXYZ", iccXYZ(0.43607, 0.22249, 0.01392)},
+		{"gXYZ", iccXYZ(0.38515, 0.71687, 0.09708)},
+		{"bXYZ", iccXYZ(0.14307, 0.06061, 0.71410)},
+		{"rTRC", curve},
+		{"gTRC", curve},
+		{"bTRC", curve},
 	}
 	table := encodeBigEndianUint32s(len(tags))
 	data := ""
@@ -98,8 +106,10 @@ func SRGBProfile() []byte {
 		data += tag.data + strings.Repeat("\x00", -len(tag.data)&3) // tags start at multiples of 4
 	}
 	header := make([]byte, headerSize)
-	copy(header, encodeBigEndianUint32s(start+len(data), 0, 0x02100000)+"mntrRGB XYZ "+encodeBigEndianUint32s(2026<<16|1, 1<<16, 0)+"acsp") // dated 2026-01-01
-	copy(header[68:], white[8:])                                                                                                            // the illuminant
+	// dated 2026-01-01
+	copy(header, encodeBigEndianUint32s(start+len(data), 0, 0x02100000)+"mntrRGB XYZ "+encodeBigEndianUint32s(2026<<16|1, 1<<16, 0)+"acsp")
+	// the illuminant
+	copy(header[68:], white[8:])
 	return slices.Concat(header, []byte(table+data))
 }
 

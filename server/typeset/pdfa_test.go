@@ -40,7 +40,12 @@ func pdfWithEveryFeature(t *testing.T, opt Options) []byte {
 	return out.Bytes()
 }
 
-var fullMetadata = Options{Title: "Biên bản <1> & (2)", Author: "Văn phòng", Subject: "Phiên họp", Date: time.Date(2026, 11, 24, 8, 0, 0, 0, time.UTC)}
+var fullMetadata = Options{
+	Title:   "Biên bản <1> & (2)",
+	Author:  "Văn phòng",
+	Subject: "Phiên họp",
+	Date:    time.Date(2026, 11, 24, 8, 0, 0, 0, time.UTC),
+}
 
 func TestOutputIsDeterministicAndKeepsItsInfo(t *testing.T) {
 	file := pdfWithEveryFeature(t, fullMetadata)
@@ -60,11 +65,15 @@ func TestOutputIsPDFA2b(t *testing.T) {
 	}
 	serif := filepath.Join(t.TempDir(), "serif.pdf")
 	sans := filepath.Join(t.TempDir(), "sans.pdf")
-	err := errors.Join(os.WriteFile(serif, pdfWithEveryFeature(t, fullMetadata), 0o600), os.WriteFile(sans, pdfWithEveryFeature(t, Options{Sans: true}), 0o600))
+	err := errors.Join(
+		os.WriteFile(serif, pdfWithEveryFeature(t, fullMetadata), 0o600),
+		os.WriteFile(sans, pdfWithEveryFeature(t, Options{Sans: true}), 0o600),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
-	out, err := exec.CommandContext(t.Context(), "verapdf", "--flavour", "2b", "--format", "text", "--verbose", serif, sans).CombinedOutput()
+	out, err := exec.CommandContext(t.Context(), "verapdf", "--flavour", "2b", "--format", "text", "--verbose", serif, sans).
+		CombinedOutput()
 	if err != nil || strings.Count(string(out), "PASS ") != 2 {
 		t.Errorf("verapdf: %v\n%s", err, out)
 	}

@@ -7,8 +7,11 @@ import (
 )
 
 func TestRecipientsStayOnThePageOfTheSignature(t *testing.T) {
-	s := Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Trần Văn Minh",
-		Recipients: slices.Repeat([]string{strings.Repeat("Đại biểu Hội đồng nhân dân thành phố ", 4)}, 4)}
+	s := Signature{
+		Lines:      []string{"CHỦ TỊCH"},
+		Name:       "Trần Văn Minh",
+		Recipients: slices.Repeat([]string{strings.Repeat("Đại biểu Hội đồng nhân dân thành phố ", 4)}, 4),
+	}
 	for name, draw := range map[string]func(*Doc){
 		"one signer":  func(d *Doc) { d.DrawSignatureBlock(s) },
 		"two signers": func(d *Doc) { d.DrawTwoSignatures(Signature{Lines: []string{"THƯ KÝ"}}, s) },
@@ -19,7 +22,8 @@ func TestRecipientsStayOnThePageOfTheSignature(t *testing.T) {
 			d.Text("Hết./.")
 			draw(d)
 			if d.Anchors().Chair.Page != d.Pages() || d.SignatureMoved() != (d.Pages() == 2) {
-				t.Errorf("%s after %.0f mm: signed on page %d of %d, moved: %t", name, used, d.Anchors().Chair.Page, d.Pages(), d.SignatureMoved())
+				t.Errorf("%s after %.0f mm: signed on page %d of %d, moved: %t",
+					name, used, d.Anchors().Chair.Page, d.Pages(), d.SignatureMoved())
 			}
 		}
 	}

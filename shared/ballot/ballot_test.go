@@ -69,9 +69,12 @@ func TestBlindSignatureVerifies(t *testing.T) {
 	bent := bytes.Clone(signature)
 	bent[9] ^= 1
 	for name, err := range map[string]error{
-		"another token": c.Verify(other, signature), "a bent signature": c.Verify(token, bent),
-		"half a signature": c.Verify(token, signature[:100]), "none": c.Verify(token, nil),
-		"zeros": c.Verify(token, make([]byte, c.SignatureSize())), "too large": c.Verify(token, bytes.Repeat([]byte{0xff}, c.SignatureSize())),
+		"another token":    c.Verify(other, signature),
+		"a bent signature": c.Verify(token, bent),
+		"half a signature": c.Verify(token, signature[:100]),
+		"none":             c.Verify(token, nil),
+		"zeros":            c.Verify(token, make([]byte, c.SignatureSize())),
+		"too large":        c.Verify(token, bytes.Repeat([]byte{0xff}, c.SignatureSize())),
 	} {
 		if !errors.Is(err, ballot.ErrForgedSignature) {
 			t.Errorf("%s: %v", name, err)
@@ -116,7 +119,12 @@ func TestUnblindRejectsInvalidSignature(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, blindSig := range map[string][]byte{"nothing": nil, "zeros": make([]byte, 256), "the request": r.BlindedToken(), "more": make([]byte, 257)} {
+	for name, blindSig := range map[string][]byte{
+		"nothing":     nil,
+		"zeros":       make([]byte, 256),
+		"the request": r.BlindedToken(),
+		"more":        make([]byte, 257),
+	} {
 		if _, err := r.UnblindSignature(blindSig); !errors.Is(err, ballot.ErrForgedSignature) {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -162,9 +170,18 @@ func BenchmarkKeySizes(b *testing.B) {
 		}
 		signer := blindrsa.NewSigner(k)
 		for name, f := range map[string]func() error{
-			"make":  func() error { generateKey(bits); return nil },
-			"blind": func() error { _, err := ballot.NewBlindSignatureRequest("m/i/v", pub, newSeed(1)); return err },
-			"sign":  func() error { _, err := signer.BlindSign(r.BlindedToken()); return err },
+			"make": func() error {
+				generateKey(bits)
+				return nil
+			},
+			"blind": func() error {
+				_, err := ballot.NewBlindSignatureRequest("m/i/v", pub, newSeed(1))
+				return err
+			},
+			"sign": func() error {
+				_, err := signer.BlindSign(r.BlindedToken())
+				return err
+			},
 			"check": func() error { return c.Verify(token, signature) },
 		} {
 			b.Run(fmt.Sprint(name, "/", bits), func(b *testing.B) {

@@ -18,9 +18,13 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	members := []poll.PersonID{"a", "b", "c", "d"}
 	l := protocol.BallotList{
-		Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?", Taken: 3, Key: publicKeyDER(t, &testKey().PublicKey),
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
-		Roll: poll.VoterRoll{Members: members, Voters: members, Chairman: "a"},
+		Format:   protocol.BallotFormat,
+		Vote:     "m/i/v",
+		Question: "Thông qua?",
+		Taken:    3,
+		Key:      publicKeyDER(t, &testKey().PublicKey),
+		Poll:     poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
+		Roll:     poll.VoterRoll{Members: members, Voters: members, Chairman: "a"},
 	}
 	var list []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
@@ -33,7 +37,11 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 	poll.SortBallotsByToken(list)
 	votes := poll.Votes{BallotsIssued: 3}
 	for _, b := range list {
-		l.Ballots = append(l.Ballots, protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: signatures[b.Token], Marks: b.Marks})
+		l.Ballots = append(l.Ballots, protocol.SecretBallot{
+			Token:     hex.EncodeToString(b.Token[:]),
+			Signature: signatures[b.Token],
+			Marks:     b.Marks,
+		})
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 	}
 	l.Digest = poll.BallotListDigest(l.Vote, list)
@@ -55,7 +63,9 @@ func TestRecount(t *testing.T) {
 	if err != nil || r.For != 2 || r.Against != 1 || r.NotVoted != 1 {
 		t.Fatalf("%+v, %v", r, err)
 	}
-	if !ballot.ListContainsBallot(back, first, []int{0}) || ballot.ListContainsBallot(back, first, []int{1}) || ballot.ListContainsBallot(back, ballot.Token{}, []int{0}) {
+	if !ballot.ListContainsBallot(back, first, []int{0}) ||
+		ballot.ListContainsBallot(back, first, []int{1}) ||
+		ballot.ListContainsBallot(back, ballot.Token{}, []int{0}) {
 		t.Error("a device does not find its ballot")
 	}
 }

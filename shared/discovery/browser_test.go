@@ -112,7 +112,10 @@ func TestRoomsAreAddedAndRemoved(t *testing.T) {
 		})
 		waitForRooms(t, b, 20*time.Second, "B appears", func(r []Room) bool { return len(r) == 2 && r[1].Status == Reachable })
 
-		w.update(func() { delete(w.rooms, "a"); w.reachableHosts["192.168.1.10"] = false })
+		w.update(func() {
+			delete(w.rooms, "a")
+			w.reachableHosts["192.168.1.10"] = false
+		})
 		waitForRooms(t, b, 15*time.Second, "A is silent", func(r []Room) bool { return len(r) == 2 && r[0].Status == Unreachable })
 		waitForRooms(t, b, 45*time.Second, "A leaves", func(r []Room) bool { return len(r) == 1 && r[0].ID == "b" })
 	})
@@ -123,10 +126,16 @@ func TestRoomExpiresWithin60Seconds(t *testing.T) {
 		// Repeat the test with the room removed at different moments, so that the result does not depend on the timing
 		// of the periodic queries and probes.
 		for offset := range 20 {
-			w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
+			w := &fakeNetwork{
+				rooms:          map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")},
+				reachableHosts: map[string]bool{"192.168.1.10": true},
+			}
 			b := w.browse(t)
 			time.Sleep(30*time.Second + time.Duration(offset)*777*time.Millisecond)
-			w.update(func() { clear(w.rooms); clear(w.reachableHosts) })
+			w.update(func() {
+				clear(w.rooms)
+				clear(w.reachableHosts)
+			})
 			if took := waitForRooms(t, b, time.Minute, "A leaves", func(r []Room) bool { return len(r) == 0 }); took > 45*time.Second {
 				t.Errorf("it took %v", took)
 			}
@@ -137,7 +146,10 @@ func TestRoomExpiresWithin60Seconds(t *testing.T) {
 
 func TestReachableRoomStaysWhenAnnouncementsAreLost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{
+			rooms:          map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")},
+			reachableHosts: map[string]bool{"192.168.1.10": true},
+		}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
@@ -168,7 +180,9 @@ func TestAnnouncedRoomCanBeUnreachable(t *testing.T) {
 func TestRoomWithManyAddressesIsListedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakeNetwork{
-			rooms:          map[string]announcement{"a": newAnnouncement("a", "A", "10.0.0.5", "fe80::1", "2001:db8::1", "192.168.1.10", "fd00:1::9")},
+			rooms: map[string]announcement{
+				"a": newAnnouncement("a", "A", "10.0.0.5", "fe80::1", "2001:db8::1", "192.168.1.10", "fd00:1::9"),
+			},
 			reachableHosts: map[string]bool{"2001:db8::1": true, "fe80::1%wlan0": true},
 		}
 		b := w.browse(t)
@@ -209,12 +223,18 @@ func TestRoomWithManyAddressesIsListedOnce(t *testing.T) {
 
 func TestRoomAddressChangeIsDetected(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{
+			rooms:          map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")},
+			reachableHosts: map[string]bool{"192.168.1.10": true},
+		}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
 		moved := newAnnouncement("a", "Phòng mới", "192.168.1.77")
-		w.update(func() { w.rooms["a"] = moved; w.reachableHosts = map[string]bool{"192.168.1.77": true} })
+		w.update(func() {
+			w.rooms["a"] = moved
+			w.reachableHosts = map[string]bool{"192.168.1.77": true}
+		})
 		time.Sleep(75 * time.Second)
 		r := b.Rooms()
 		if len(r) != 1 || r[0].Name != "Phòng mới" || len(r[0].Addrs) != 1 || r[0].Addr.String() != "192.168.1.77:8443" {
@@ -289,14 +309,20 @@ func TestErrReportsSourceFailure(t *testing.T) {
 
 func TestIdleBrowserStopsUntilItIsAskedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{
+			rooms:          map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")},
+			reachableHosts: map[string]bool{"192.168.1.10": true},
+		}
 		var probes atomic.Int32
 		o := Options{IdleAfter: 30 * time.Second, Probe: func(ctx context.Context, r Room, at netip.AddrPort) error {
 			probes.Add(1)
 			return w.probe(ctx, r, at)
 		}}
 		var locks atomic.Int32
-		o.AllowMulticast = func() func() { locks.Add(1); return func() { locks.Add(-1) } }
+		o.AllowMulticast = func() func() {
+			locks.Add(1)
+			return func() { locks.Add(-1) }
+		}
 		b := browse(t.Context(), o.withDefaults(), w.reportAnnouncements, func() network { return homeNetwork })
 		defer b.Stop()
 		isListed := func(r []Room) bool { return len(r) == 1 && r[0].Status == Reachable }

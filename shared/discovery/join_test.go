@@ -38,7 +38,11 @@ func TestParseAddressToleratesTypos(t *testing.T) {
 		"//192.168.1.10":                     {Host: "192.168.1.10", Port: 8443},
 		"httpserver.local":                   {Host: "httpserver.local", Port: 8443},
 		"https://a:65535/join?id=r-1&x=y&fp=" + keypin.Fingerprint{7}.String() + "#top": {
-			Host: "a", Port: 65535, Room: "r-1", Fingerprint: keypin.Fingerprint{7}},
+			Host:        "a",
+			Port:        65535,
+			Room:        "r-1",
+			Fingerprint: keypin.Fingerprint{7},
+		},
 	} {
 		got, err := ParseAddress(in)
 		if err != nil || got != want {

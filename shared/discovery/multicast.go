@@ -69,7 +69,13 @@ func runQueryRound(ctx context.Context, rounds *sync.WaitGroup, wait time.Durati
 }
 
 // queryAndListen queries over one IP version and reports responses until ctx ends.
-func queryAndListen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPType, ifaces []net.Interface, onAdvert func(announcement)) error {
+func queryAndListen(
+	ctx context.Context,
+	rounds *sync.WaitGroup,
+	ip zeroconf.IPType,
+	ifaces []net.Interface,
+	onAdvert func(announcement),
+) error {
 	if len(ifaces) == 0 {
 		return errNoInterface
 	}

@@ -169,7 +169,13 @@ func (p childProcess) stop(t *testing.T) {
 	}
 }
 
-func waitForRoomList(t *testing.T, lines <-chan []Room, timeout time.Duration, description string, condition func([]Room) bool) time.Duration {
+func waitForRoomList(
+	t *testing.T,
+	lines <-chan []Room,
+	timeout time.Duration,
+	description string,
+	condition func([]Room) bool,
+) time.Duration {
 	t.Helper()
 	begin := time.Now()
 	var last []Room
@@ -197,7 +203,10 @@ func TestAcrossTwoNetworkNamespaces(t *testing.T) {
 	// A second room with the same name on the same host is discovered automatically and listed separately.
 	second := startInNamespace(t, a, "room", "room-2", nil)
 	var both []Room
-	took = waitForRoomList(t, lines, 10*time.Second, "both rooms", func(r []Room) bool { both = r; return len(r) == 2 })
+	took = waitForRoomList(t, lines, 10*time.Second, "both rooms", func(r []Room) bool {
+		both = r
+		return len(r) == 2
+	})
 	t.Logf("second room after %v", took)
 	for i, r := range both {
 		if r.Name != testRoomName || r.ID != []string{"room-1", "room-2"}[i] || r.Port != 8443 || r.Fingerprint != (keypin.Fingerprint{9}) {
@@ -224,7 +233,10 @@ func TestStopLeavesNoGoroutine(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error)
 	go func() { done <- Advertise(ctx, testService("local-1", "Phòng thử"), func(error) {}) }()
-	b := Browse(t.Context(), Options{Probe: func(context.Context, Room, netip.AddrPort) error { return nil }, QueryInterval: 200 * time.Millisecond})
+	b := Browse(t.Context(), Options{
+		Probe:         func(context.Context, Room, netip.AddrPort) error { return nil },
+		QueryInterval: 200 * time.Millisecond,
+	})
 	time.Sleep(time.Second)
 	b.Stop()
 	cancel()

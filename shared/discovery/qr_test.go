@@ -13,7 +13,12 @@ import (
 	"phonghop/shared/keypin"
 )
 
-var testJoinURL = Address{Host: "192.168.100.100", Port: 8443, Fingerprint: keypin.Fingerprint{7}, Room: "0198f0d2-5a51-7c3e-9d8e-0a6c1f2b3c4d"}.JoinURL()
+var testJoinURL = Address{
+	Host:        "192.168.100.100",
+	Port:        8443,
+	Fingerprint: keypin.Fingerprint{7},
+	Room:        "0198f0d2-5a51-7c3e-9d8e-0a6c1f2b3c4d",
+}.JoinURL()
 
 // parseDarkQRModules parses a drawing into its dark modules, including the quiet zone.
 func parseDarkQRModules(t *testing.T, drawing string, style QRStyle) [][]bool {

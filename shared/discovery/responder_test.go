@@ -71,7 +71,13 @@ func TestResponderAnswersForHostName(t *testing.T) {
 }
 
 func TestResponderIgnoresOtherNetworks(t *testing.T) {
-	for from, want := range map[string]string{"10.77.0.9": "wifi", "::ffff:192.168.1.9": "cable", "fe80::9%cable": "cable", "fe80::9%vpn": "", "203.0.113.9": ""} {
+	for from, want := range map[string]string{
+		"10.77.0.9":          "wifi",
+		"::ffff:192.168.1.9": "cable",
+		"fe80::9%cable":      "cable",
+		"fe80::9%vpn":        "",
+		"203.0.113.9":        "",
+	} {
 		if l, ok := testResponder().linkTo(netip.MustParseAddr(from)); l.Name != want || ok != (want != "") {
 			t.Errorf("%s: got link %q, want %q", from, l.Name, want)
 		}

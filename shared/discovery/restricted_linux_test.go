@@ -23,7 +23,8 @@ func init() { //nolint:gochecknoinits // TestMain is shared with other systems
 	if os.Getenv("DISCOVERY_TEST_ID") != restrictedDeviceID {
 		return
 	}
-	const load, jumpIfEqual, syscallOffset, firstArgumentOffset = unix.BPF_LD | unix.BPF_W | unix.BPF_ABS, unix.BPF_JMP | unix.BPF_JEQ, 0, 16
+	const load, jumpIfEqual, syscallOffset, firstArgumentOffset = unix.BPF_LD | unix.BPF_W |
+		unix.BPF_ABS, unix.BPF_JMP | unix.BPF_JEQ, 0, 16
 	filter := []unix.SockFilter{
 		{Code: load, K: syscallOffset},
 		{Code: jumpIfEqual, K: unix.SYS_SOCKET, Jf: 3},
@@ -33,7 +34,12 @@ func init() { //nolint:gochecknoinits // TestMain is shared with other systems
 		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ALLOW},
 	}
 	program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
-	_, _, errno := unix.Syscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC, uintptr(unsafe.Pointer(&program)))
+	_, _, errno := unix.Syscall(
+		unix.SYS_SECCOMP,
+		unix.SECCOMP_SET_MODE_FILTER,
+		unix.SECCOMP_FILTER_FLAG_TSYNC,
+		uintptr(unsafe.Pointer(&program)),
+	)
 	if errno != 0 {
 		panic(errno)
 	}
@@ -115,8 +121,17 @@ func TestAvahiResolvesRoom(t *testing.T) {
 	}
 	// withAvahi runs a shell command with its own D-Bus, Avahi daemon and /run. All of them end with the command.
 	withAvahi := func(command string) []string {
-		return []string{"unshare", "--mount", "--pid", "--fork", "sh", "-c", `mount -t tmpfs none /run && exec dbus-run-session -- sh -c "$0"`,
-			`export DBUS_SYSTEM_BUS_ADDRESS=$DBUS_SESSION_BUS_ADDRESS; avahi-daemon -D --no-drop-root --no-chroot --no-rlimits -f ` + config + " && " + command}
+		return []string{
+			"unshare",
+			"--mount",
+			"--pid",
+			"--fork",
+			"sh",
+			"-c",
+			`mount -t tmpfs none /run && exec dbus-run-session -- sh -c "$0"`,
+			`export DBUS_SYSTEM_BUS_ADDRESS=$DBUS_SESSION_BUS_ADDRESS; avahi-daemon -D --no-drop-root --no-chroot --no-rlimits -f ` +
+				config + " && " + command,
+		}
 	}
 	host := HostName("room-1")
 	waitForOutput(t, b, withAvahi("avahi-resolve -4 --name "+host), host+"\t10.77.0.1\n")

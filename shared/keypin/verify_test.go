@@ -129,22 +129,76 @@ func TestHandshake(t *testing.T) {
 	}{
 		{"the room's authority", FingerprintOf(room.cert), key, []*x509.Certificate{leaf, room.cert}, nil},
 		{"renewed certificate", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, years(1)), room.cert}, nil},
-		{"renewed with another key", FingerprintOf(room.cert), otherKey, []*x509.Certificate{room.issueLeaf(t, otherKey, nil), room.cert}, nil},
-		{"not valid yet by this clock", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, years(5)), room.cert}, nil},
+		{
+			"renewed with another key",
+			FingerprintOf(room.cert),
+			otherKey,
+			[]*x509.Certificate{room.issueLeaf(t, otherKey, nil), room.cert},
+			nil,
+		},
+		{
+			"not valid yet by this clock",
+			FingerprintOf(room.cert),
+			key,
+			[]*x509.Certificate{room.issueLeaf(t, key, years(5)), room.cert},
+			nil,
+		},
 		{"authority not sent", FingerprintOf(room.cert), key, []*x509.Certificate{leaf}, new(*KeyChangedError)},
-		{"another room", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.issueLeaf(t, otherKey, nil), other.cert}, new(*KeyChangedError)},
-		{"another room that shows our authority", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.issueLeaf(t, otherKey, nil), room.cert}, new(*ChainError)},
-		{"our authority behind theirs", FingerprintOf(room.cert), otherKey, []*x509.Certificate{other.issueLeaf(t, otherKey, nil), other.cert, room.cert}, new(*ChainError)},
+		{
+			"another room",
+			FingerprintOf(room.cert),
+			otherKey,
+			[]*x509.Certificate{other.issueLeaf(t, otherKey, nil), other.cert},
+			new(*KeyChangedError),
+		},
+		{
+			"another room that shows our authority",
+			FingerprintOf(room.cert),
+			otherKey,
+			[]*x509.Certificate{other.issueLeaf(t, otherKey, nil), room.cert},
+			new(*ChainError),
+		},
+		{
+			"our authority behind theirs",
+			FingerprintOf(room.cert),
+			otherKey,
+			[]*x509.Certificate{other.issueLeaf(t, otherKey, nil), other.cert, room.cert},
+			new(*ChainError),
+		},
 		{"certificate for a client", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, func(c *x509.Certificate) {
 			c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}
 		}), room.cert}, new(*ChainError)},
-		{"name that the authority may not sign", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, func(c *x509.Certificate) {
-			c.DNSNames = []string{"bank.example"}
-		}), room.cert}, new(*ChainError)},
-		{"never valid with its authority", FingerprintOf(room.cert), key, []*x509.Certificate{room.issueLeaf(t, key, years(-9)), room.cert}, new(*ChainError)},
+		{
+			"name that the authority may not sign",
+			FingerprintOf(room.cert),
+			key,
+			[]*x509.Certificate{room.issueLeaf(t, key, func(c *x509.Certificate) {
+				c.DNSNames = []string{"bank.example"}
+			}), room.cert},
+			new(*ChainError),
+		},
+		{
+			"never valid with its authority",
+			FingerprintOf(room.cert),
+			key,
+			[]*x509.Certificate{room.issueLeaf(t, key, years(-9)), room.cert},
+			new(*ChainError),
+		},
 		{"institution's certificate", FingerprintOf(leaf), key, []*x509.Certificate{leaf}, nil},
-		{"institution's certificate, other key", FingerprintOf(leaf), otherKey, []*x509.Certificate{public.issueLeaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
-		{"a public authority's key is no pin", FingerprintOf(public.cert), otherKey, []*x509.Certificate{public.issueLeaf(t, otherKey, nil), public.cert}, new(*KeyChangedError)},
+		{
+			"institution's certificate, other key",
+			FingerprintOf(leaf),
+			otherKey,
+			[]*x509.Certificate{public.issueLeaf(t, otherKey, nil), public.cert},
+			new(*KeyChangedError),
+		},
+		{
+			"a public authority's key is no pin",
+			FingerprintOf(public.cert),
+			otherKey,
+			[]*x509.Certificate{public.issueLeaf(t, otherKey, nil), public.cert},
+			new(*KeyChangedError),
+		},
 		{"nothing expected", Fingerprint{}, key, []*x509.Certificate{leaf, room.cert}, new(*KeyChangedError)},
 	}
 	for _, tc := range tests {

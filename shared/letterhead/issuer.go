@@ -42,7 +42,9 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 		words := slices.DeleteFunc(slices.Clone(r.columns()[0].words), func(w protocol.TextWord) bool { return w.Box[0] >= right-1 })
 		if len(words) > 0 {
 			// r.bold also depends on the right column, where a Party document has its date.
-			isBold := slices.ContainsFunc(page.Lines, func(l protocol.TextLine) bool { return l.Bold && len(l.Words) > 0 && l.Words[0].Box == words[0].Box })
+			isBold := slices.ContainsFunc(page.Lines, func(l protocol.TextLine) bool {
+				return l.Bold && len(l.Words) > 0 && l.Words[0].Box == words[0].Box
+			})
 			left = append(left, row{words, isBold})
 		}
 	}

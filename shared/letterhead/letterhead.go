@@ -41,10 +41,15 @@ func (l Letterhead) Title() string {
 
 // kinds lists the headings of documents: those of article 7 of the decree, and of legal and Party documents. A kind
 // comes before any kind that is its prefix.
-var kinds = []string{"Báo cáo thẩm tra", "Báo cáo", "Tờ trình", "Nghị quyết", "Quyết định", "Chỉ thị", "Quy chế", "Quy định", "Thông cáo", "Thông báo",
-	"Hướng dẫn", "Chương trình", "Kế hoạch", "Phương án", "Đề án", "Dự án", "Biên bản", "Hợp đồng", "Công điện", "Bản ghi nhớ", "Bản thỏa thuận",
-	"Giấy ủy quyền", "Giấy mời", "Giấy giới thiệu", "Giấy nghỉ phép", "Phiếu gửi", "Phiếu chuyển", "Phiếu báo", "Phiếu trình", "Phiếu lấy ý kiến", "Kết luận",
-	"Bộ luật", "Luật", "Pháp lệnh", "Nghị định", "Thông tư liên tịch", "Thông tư", annex}
+var kinds = []string{
+	"Báo cáo thẩm tra", "Báo cáo", "Tờ trình", "Nghị quyết", "Quyết định", "Chỉ thị", "Quy chế", "Quy định",
+	"Thông cáo", "Thông báo",
+	"Hướng dẫn", "Chương trình", "Kế hoạch", "Phương án", "Đề án", "Dự án", "Biên bản", "Hợp đồng", "Công điện",
+	"Bản ghi nhớ", "Bản thỏa thuận",
+	"Giấy ủy quyền", "Giấy mời", "Giấy giới thiệu", "Giấy nghỉ phép", "Phiếu gửi", "Phiếu chuyển", "Phiếu báo",
+	"Phiếu trình", "Phiếu lấy ý kiến", "Kết luận",
+	"Bộ luật", "Luật", "Pháp lệnh", "Nghị định", "Thông tư liên tịch", "Thông tư", annex,
+}
 
 const (
 	annex  = "Phụ lục"
@@ -167,9 +172,13 @@ func parseHeading(line string) (kind, rest string, ok bool) {
 }
 
 // qualifiers are words that offices add to the name of a kind, as in "BÁO CÁO TÓM TẮT". They contain no proper name.
-var qualifiers = []string{"công tác", "hành động", "hoạt động", "làm việc", "họp", "cuộc họp", "phiên họp", "kỳ họp", "hội nghị", "tóm tắt", "tổng hợp",
-	"tổng kết", "sơ kết", "kết quả", "kết luận", "giám sát", "kiểm tra", "thẩm định", "giải trình", "thuyết minh", "chuyên đề", "phối hợp",
-	"nghiệm thu", "bàn giao", "kiểm phiếu"}
+var qualifiers = []string{
+	"công tác", "hành động", "hoạt động", "làm việc", "họp", "cuộc họp", "phiên họp", "kỳ họp", "hội nghị", "tóm tắt",
+	"tổng hợp",
+	"tổng kết", "sơ kết", "kết quả", "kết luận", "giám sát", "kiểm tra", "thẩm định", "giải trình", "thuyết minh",
+	"chuyên đề", "phối hợp",
+	"nghiệm thu", "bàn giao", "kiểm phiếu",
+}
 
 // kindAndSubject divides the rest of a heading's row between the kind and the subject that is printed below it. Unknown words
 // keep their capitals, because they may be names, and a dash separates them from a subject that starts a new phrase.
@@ -209,7 +218,12 @@ func subjectBelow(heading row, rows []row) string {
 			maxDistance *= 2
 		}
 		isPlaced := r.isBoldOrCentredUnder(heading) || i == 0 && letterSubjectPattern().MatchString(line)
-		if folded == "" || !isPlaced || startsNewBlock(r, lines) || r.middle()-previous.middle() > maxDistance || i > 0 && previous.bold && !r.bold || len(r.columns()) > 1 {
+		if folded == "" ||
+			!isPlaced ||
+			startsNewBlock(r, lines) ||
+			r.middle()-previous.middle() > maxDistance ||
+			i > 0 && previous.bold && !r.bold ||
+			len(r.columns()) > 1 {
 			break
 		}
 		lines = append(lines, line)
@@ -251,7 +265,10 @@ func letterSubject(rows []row) string {
 			continue // the date in the right column
 		}
 		folded := text.FoldedForm(c.text())
-		if folded == "" || strings.HasPrefix(folded, "kinh gui") || c.middle()-previous.middle() > maxSubjectRowDistance || math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset {
+		if folded == "" ||
+			strings.HasPrefix(folded, "kinh gui") ||
+			c.middle()-previous.middle() > maxSubjectRowDistance ||
+			math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset {
 			break
 		}
 		lines = append(lines, c.text())
@@ -263,5 +280,8 @@ func letterSubject(rows []row) string {
 // startsNewBlock reports whether a row begins something other than the subject, whose lines so far are given.
 func startsNewBlock(r row, lines []string) bool {
 	line := r.text()
-	return line != strings.ToLower(line) && (bodyPattern().MatchString(text.FoldedForm(line)) && startsUpperOrDigit(line) || line[0] == '(' || len(lines) > 0 && isUpper(line) && !isUpper(lines[0]) && len(r.words) > 1)
+	return line != strings.ToLower(line) &&
+		(bodyPattern().MatchString(text.FoldedForm(line)) && startsUpperOrDigit(line) ||
+			line[0] == '(' ||
+			len(lines) > 0 && isUpper(line) && !isUpper(lines[0]) && len(r.words) > 1)
 }

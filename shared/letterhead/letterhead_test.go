@@ -45,14 +45,42 @@ func TestRead(t *testing.T) {
 	const top = "UBND TỈNH AN PHÚ|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nSỞ TÀI CHÍNH|Độc lập - Tự do - Hạnh phúc\n"
 	const date = "|An Phú, ngày 5 tháng 12 năm 2026\n"
 	for _, c := range []struct{ page, kind, title string }{
-		{top + "Số: 12 /TTr-STC" + date + "\nTỜ TRÌNH\nVề dự toán ngân sách\nnhà nƣớc năm 2027\nKính gửi: UBND tỉnh", "Tờ trình", "Tờ trình 12/TTr-STC về dự toán ngân sách nhà nước năm 2027"},
-		{top + "Số: 05/2026/QĐ-UBND" + date + "QUYẾT ĐỊNH\nBan hành Quy chế làm việc\nỦY BAN NHÂN DÂN TỈNH", "Quyết định", "Quyết định 05/2026/QĐ-UBND: Ban hành Quy chế làm việc"},
-		{top + "Số: 7/BC-STC" + date + "BÁO CÁO\nTình hình tháng 12\n>Thực hiện chương trình công tác", "Báo cáo", "Báo cáo 7/BC-STC: Tình hình tháng 12"},
-		{top + "Số: /NQ-HĐND" + date + "DỰ THẢO|\nNGHỊ QUYẾT\nVề phí chợ\n______\nHội đồng", "Dự thảo Nghị quyết", "Dự thảo Nghị quyết về phí chợ"},
-		{top + "Số: 88/STC-NS|\nV/v góp ý dự toán" + date + "năm 2027|\nKính gửi: Các sở", "Công văn", "Công văn 88/STC-NS về việc góp ý dự toán năm 2027"},
+		{
+			top + "Số: 12 /TTr-STC" + date + "\nTỜ TRÌNH\nVề dự toán ngân sách\nnhà nƣớc năm 2027\nKính gửi: UBND tỉnh",
+			"Tờ trình",
+			"Tờ trình 12/TTr-STC về dự toán ngân sách nhà nước năm 2027",
+		},
+		{
+			top + "Số: 05/2026/QĐ-UBND" + date + "QUYẾT ĐỊNH\nBan hành Quy chế làm việc\nỦY BAN NHÂN DÂN TỈNH",
+			"Quyết định",
+			"Quyết định 05/2026/QĐ-UBND: Ban hành Quy chế làm việc",
+		},
+		{
+			top + "Số: 7/BC-STC" + date + "BÁO CÁO\nTình hình tháng 12\n>Thực hiện chương trình công tác",
+			"Báo cáo",
+			"Báo cáo 7/BC-STC: Tình hình tháng 12",
+		},
+		{
+			top + "Số: /NQ-HĐND" + date + "DỰ THẢO|\nNGHỊ QUYẾT\nVề phí chợ\n______\nHội đồng",
+			"Dự thảo Nghị quyết",
+			"Dự thảo Nghị quyết về phí chợ",
+		},
+		{
+			top + "Số: 88/STC-NS|\nV/v góp ý dự toán" + date + "năm 2027|\nKính gửi: Các sở",
+			"Công văn",
+			"Công văn 88/STC-NS về việc góp ý dự toán năm 2027",
+		},
 		{top + "Số: 482/UBND-TH" + date + "Kính gửi: Các sở", "Công văn", "Công văn 482/UBND-TH"},
-		{"TỈNH ỦY|ĐẢNG CỘNG SẢN VIỆT NAM\nSố 12-KL/TU" + date + "KẾT LUẬN\nVề công tác cán bộ", "Kết luận", "Kết luận 12-KL/TU về công tác cán bộ"},
-		{top + "Số: 9/TTr-VP" + date + "TỜ TRÌNH\n(V/v: mua sắm thiết bị\nnăm 2027)\nKính gửi: UBND tỉnh", "Tờ trình", "Tờ trình 9/TTr-VP về việc mua sắm thiết bị năm 2027"},
+		{
+			"TỈNH ỦY|ĐẢNG CỘNG SẢN VIỆT NAM\nSố 12-KL/TU" + date + "KẾT LUẬN\nVề công tác cán bộ",
+			"Kết luận",
+			"Kết luận 12-KL/TU về công tác cán bộ",
+		},
+		{
+			top + "Số: 9/TTr-VP" + date + "TỜ TRÌNH\n(V/v: mua sắm thiết bị\nnăm 2027)\nKính gửi: UBND tỉnh",
+			"Tờ trình",
+			"Tờ trình 9/TTr-VP về việc mua sắm thiết bị năm 2027",
+		},
 		{"Phụ lục II\nDANH MỤC CÔNG TRÌNH\n(Kèm theo Tờ trình số 12/TTr-STC)", "Phụ lục", "Phụ lục II: DANH MỤC CÔNG TRÌNH"},
 		{top + "Kính gửi: UBND tỉnh\nQUYẾT ĐỊNH\nVề phí chợ", "", ""},
 		{">Báo cáo này nêu kết quả theo\n>Quyết định số 5/QĐ-UBND", "", ""},
@@ -93,10 +121,16 @@ func TestScanHasNoLetterhead(t *testing.T) {
 func TestReadOrigin(t *testing.T) {
 	const top = "SỞ TÀI CHÍNH|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\n|Độc lập - Tự do - Hạnh phúc\n"
 	for page, want := range map[string]letterhead.Origin{
-		top + "Số: 12/TTr-STC|An Phú, ngày 5 tháng 12 năm 2026\nTỜ TRÌNH\nVề dự toán":                       {Number: "12/TTr-STC", Date: "2026-12-05", Issuer: "SỞ TÀI CHÍNH"},
+		top +
+			"Số: 12/TTr-STC|An Phú, ngày 5 tháng 12 năm 2026\nTỜ TRÌNH\nVề dự toán": {
+			Number: "12/TTr-STC",
+			Date:   "2026-12-05",
+			Issuer: "SỞ TÀI CHÍNH",
+		},
 		top + "Số: /TTr-STC|An Phú, ngày tháng 12 năm 2026\nTỜ TRÌNH\n>Họp tại xã, ngày 1 tháng 2 năm 2026": {Issuer: "SỞ TÀI CHÍNH"},
-		top + "Số: 7/BC-STC|An Phú, ngày 31 tháng 2 năm 2026\nBÁO CÁO\nTình hình":                           {Number: "7/BC-STC", Issuer: "SỞ TÀI CHÍNH"},
-		"PHỤ LỤC\nKèm theo Tờ trình số 12/TTr-STC, ngày 5 tháng 12 năm 2026":                                {},
+		top +
+			"Số: 7/BC-STC|An Phú, ngày 31 tháng 2 năm 2026\nBÁO CÁO\nTình hình": {Number: "7/BC-STC", Issuer: "SỞ TÀI CHÍNH"},
+		"PHỤ LỤC\nKèm theo Tờ trình số 12/TTr-STC, ngày 5 tháng 12 năm 2026": {},
 	} {
 		text := layOut(page)
 		if got := letterhead.ReadOrigin(text); got != want {

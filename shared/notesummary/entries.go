@@ -79,11 +79,21 @@ func Entries(p Page, c Content) (out []Entry) {
 		if at, ok := highlights[s.AttachedTo]; ok {
 			out[at].Note = strings.TrimSpace(out[at].Note + "\n" + s.Text)
 		} else if s.Tool == ink.Note {
-			out = append(out, Entry{Kind: TypedNote, Box: s.Bounds(), Note: s.Text, IsOnBlankPage: c.sheetOf(s.Bounds()) > 0})
+			out = append(out, Entry{
+				Kind:          TypedNote,
+				Box:           s.Bounds(),
+				Note:          s.Text,
+				IsOnBlankPage: c.sheetOf(s.Bounds()) > 0,
+			})
 		}
 	}
 	for _, box := range c.cluster(handwriting) {
-		out = append(out, Entry{Kind: Handwriting, Box: box, Region: c.regionAround(box), IsOnBlankPage: c.sheetOf(box) > 0})
+		out = append(out, Entry{
+			Kind:          Handwriting,
+			Box:           box,
+			Region:        c.regionAround(box),
+			IsOnBlankPage: c.sheetOf(box) > 0,
+		})
 	}
 	slices.SortStableFunc(out, func(a, b Entry) int {
 		return cmp.Or(cmp.Compare(a.Box.MinY, b.Box.MinY), cmp.Compare(a.Box.MinX, b.Box.MinX))

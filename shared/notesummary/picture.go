@@ -42,7 +42,12 @@ func (e Entry) Draw(ctx context.Context, p Page, c Content, page image.Image) *i
 }
 
 func pixelsOf(b ink.Box, scale float64) image.Rectangle {
-	return image.Rect(int(math.Floor(b.MinX*scale)), int(math.Floor(b.MinY*scale)), int(math.Ceil(b.MaxX*scale)), int(math.Ceil(b.MaxY*scale)))
+	return image.Rect(
+		int(math.Floor(b.MinX*scale)),
+		int(math.Floor(b.MinY*scale)),
+		int(math.Ceil(b.MaxX*scale)),
+		int(math.Ceil(b.MaxY*scale)),
+	)
 }
 
 // drawStroke draws on an opaque image.

@@ -65,7 +65,12 @@ func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) 
 		if !s.State.MaySeeItem(s.Person, id) {
 			continue
 		}
-		item := Item{ID: id, Number: numbers[id], Title: s.State.ItemDetails(id).Title, SpeakingNote: s.Notes.SpeakingNote(id)}
+		item := Item{
+			ID:           id,
+			Number:       numbers[id],
+			Title:        s.State.ItemDetails(id).Title,
+			SpeakingNote: s.Notes.SpeakingNote(id),
+		}
 		for _, d := range s.State.Contents[id].Documents {
 			if s.State.IsRecalled(id, d.Handling) {
 				continue

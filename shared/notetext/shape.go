@@ -66,7 +66,12 @@ func shape(text string) (paragraphs [][]cluster) {
 	for paragraph := range strings.SplitSeq(text, "\n") {
 		var clusters []cluster
 		runes := []rune(paragraph)
-		for _, run := range s.segmenter.Split(shaping.Input{Text: runes, RunEnd: len(runes), Face: s.face, Size: fixed.Int26_6(em)}, s) {
+		for _, run := range s.segmenter.Split(shaping.Input{
+			Text:   runes,
+			RunEnd: len(runes),
+			Face:   s.face,
+			Size:   fixed.Int26_6(em),
+		}, s) {
 			run.Direction = di.DirectionLTR // the font has no right-to-left script
 			glyphs := s.harfbuzz.Shape(run).Glyphs
 			for i, g := range glyphs {

@@ -28,7 +28,13 @@ func TestAllTextIsDrawnInsideTheBox(t *testing.T) {
 	words := rapid.SampledFrom([]string{"Đề nghị", "office", " ", " ", "\n", "→", "≥", "✓", "ភាសាខ្មែរ", "ប្រជុំ", "6.890"})
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(words, 1, 100).Draw(t, "words"), "")
-		note, err := notetext.Fit(ink.Stroke{Tool: ink.Note, Width: 2, Text: text}, 500, 800, rapid.Float64Range(0, 700).Draw(t, "width"), a4)
+		note, err := notetext.Fit(
+			ink.Stroke{Tool: ink.Note, Width: 2, Text: text},
+			500,
+			800,
+			rapid.Float64Range(0, 700).Draw(t, "width"),
+			a4,
+		)
 		box := note.Bounds()
 		lines := notetext.Lines(note)
 		if err != nil || a4.Grow(0.1).Union(box) != a4.Grow(0.1) || strings.Join(lines, "") != strings.ReplaceAll(text, "\n", "") {

@@ -6,8 +6,13 @@ import (
 )
 
 func TestAuditRecordsNameSettingsInWords(t *testing.T) {
-	texts := map[string]string{"audit.did.setting_changed": "changed", "audit.did.log_read": "read", "audit.did.meeting.published": "published",
-		"audit.setting.hall": "halls", "audit.setting.mail": "e-mail"}
+	texts := map[string]string{
+		"audit.did.setting_changed":   "changed",
+		"audit.did.log_read":          "read",
+		"audit.did.meeting.published": "published",
+		"audit.setting.hall":          "halls",
+		"audit.setting.mail":          "e-mail",
+	}
 	translate := func(key string, _ ...any) string { return cmp.Or(texts[key], key) }
 	for want, r := range map[string]AuditRecord{
 		"changed: halls":          {What: AuditSettingChanged, Object: "hall.set"},

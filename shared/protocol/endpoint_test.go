@@ -11,7 +11,10 @@ func TestEndpointExpandsItsTemplate(t *testing.T) {
 		{GetVote.At("m", "i", "v").Call, "/v1/meetings/m/items/i/votes/v"},
 		{RemovePerson.At("a/b?c#{d} đ%").Call, "/v1/people/a%2Fb%3Fc%23%7Bd%7D%20%C4%91%25"},
 		{RemovePerson.At("...").Call, "/v1/people/..."},
-		{SearchMeeting.At("m?").Query("item", "").Query("q", "a&b=c +").Query("from", "2").Call, "/v1/meetings/m%3F/search?q=a%26b%3Dc+%2B&from=2"},
+		{
+			SearchMeeting.At("m?").Query("item", "").Query("q", "a&b=c +").Query("from", "2").Call,
+			"/v1/meetings/m%3F/search?q=a%26b%3Dc+%2B&from=2",
+		},
 	} {
 		if c.call.Path != c.want || c.call.IsInvalid || c.call.Body != nil {
 			t.Errorf("got %+v, want the path %s", c.call, c.want)

@@ -62,7 +62,13 @@ func TemplateFields(kind string) []string {
 	case DraftNotice:
 		return slices.Concat([]string{"cơ quan chủ quản", "cơ quan ban hành"}, head, end)
 	case DraftAttendance: // it has no number and no recipients
-		return slices.Concat(slices.Delete(head, 1, 2), []string{"nội dung", "danh sách", "người ký bên trái", "quyền hạn, chức vụ", "người ký"})
+		return slices.Concat(slices.Delete(head, 1, 2), []string{
+			"nội dung",
+			"danh sách",
+			"người ký bên trái",
+			"quyền hạn, chức vụ",
+			"người ký",
+		})
 	}
 	return slices.Concat(head, end)
 }

@@ -39,7 +39,8 @@ const (
 	CodeTextSignatureSpace = "text_signature_space" // its signature block has no space to sign
 	CodeTextSigner         = "text_signer"          // its signature block has another signer or authority
 	CodeTextNotAdopted     = "text_not_adopted"     // its words are not those of the adopted version
-	CodeTextUnusable       = "text_unusable"        // the file is signed, encrypted or too large, or a page to be written on is rotated or cropped
+	// the file is signed, encrypted or too large, or a page to be written on is rotated or cropped
+	CodeTextUnusable = "text_unusable"
 )
 
 // ConfigureOfficial is the body of PUT …/settings. Version is as in SubmitOfficial. Of Settings.Source, only the hash counts.

@@ -24,7 +24,11 @@ func TestSnippet(t *testing.T) { // [H24a]
 	before := hit.Before
 	match := hit.Match
 	after := hit.After
-	if !ok || before != "Thống nhất" || match != "chủ trương. Giao" || !strings.HasPrefix(after, "Sở Xây dựng dài") || len([]rune(after)) > protocol.MaxSnippetContext {
+	if !ok ||
+		before != "Thống nhất" ||
+		match != "chủ trương. Giao" ||
+		!strings.HasPrefix(after, "Sở Xây dựng dài") ||
+		len([]rune(after)) > protocol.MaxSnippetContext {
 		t.Errorf("%q %q %q %v", before, match, after, ok)
 	}
 	q, _ = text.ParseQuery("không có")
@@ -37,7 +41,11 @@ func TestSnippet(t *testing.T) { // [H24a]
 
 func TestFind(t *testing.T) { // [H24]
 	page := protocol.PageText{Page: 3, Lines: []protocol.TextLine{
-		textLine(100, "Tổng", "mức", "Đầu", "tư:"), {}, textLine(120, "(công),", "dau", "tu", "khác"), textLine(140, "đầu"), textLine(160, "tư"),
+		textLine(100, "Tổng", "mức", "Đầu", "tư:"),
+		{},
+		textLine(120, "(công),", "dau", "tu", "khác"),
+		textLine(140, "đầu"),
+		textLine(160, "tư"),
 	}}
 	for _, c := range []struct {
 		typed string
@@ -69,8 +77,12 @@ func TestFindTruncatesLongLines(t *testing.T) { // [H24]
 	words = append(words, strings.Fields(strings.Repeat("sau ", 9000))...)
 	q, _ := text.ParseQuery("đây")
 	got := protocol.PageText{Lines: []protocol.TextLine{textLine(1, words...)}}.Find(q, 9)
-	if len(got) != 1 || got[0].Match != "đây" || len([]rune(got[0].Before)) > protocol.MaxSnippetContext || len([]rune(got[0].After)) > protocol.MaxSnippetContext ||
-		!strings.HasPrefix(got[0].Before, "…") || !strings.HasSuffix(got[0].After, "…") {
+	if len(got) != 1 ||
+		got[0].Match != "đây" ||
+		len([]rune(got[0].Before)) > protocol.MaxSnippetContext ||
+		len([]rune(got[0].After)) > protocol.MaxSnippetContext ||
+		!strings.HasPrefix(got[0].Before, "…") ||
+		!strings.HasSuffix(got[0].After, "…") {
 		t.Errorf("%+v", got)
 	}
 	q, _ = text.ParseQuery("trước")

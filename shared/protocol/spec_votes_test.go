@@ -22,7 +22,15 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 		}
 	}
 	table := " " + strings.Join(told, " ") + " "
-	for _, of := range []any{meeting.VotePlan{}, meeting.PageRef{}, poll.Poll{}, poll.Option{}, poll.Rule{}, poll.RequiredFraction{}, poll.GradeThreshold{}} {
+	for _, of := range []any{
+		meeting.VotePlan{},
+		meeting.PageRef{},
+		poll.Poll{},
+		poll.Option{},
+		poll.Rule{},
+		poll.RequiredFraction{},
+		poll.GradeThreshold{},
+	} {
 		typ := reflect.TypeOf(of)
 		for _, f := range fieldsOf(typ) {
 			name := strings.TrimSuffix(f, "?")
@@ -32,7 +40,15 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 		}
 	}
 	all := spec.Text(t)
-	for _, of := range []any{poll.VoterRoll{}, poll.Result{}, poll.OptionResult{}, poll.ManualTally{}, poll.Ballot{}, meeting.Voting{}, ink.Stroke{}} {
+	for _, of := range []any{
+		poll.VoterRoll{},
+		poll.Result{},
+		poll.OptionResult{},
+		poll.ManualTally{},
+		poll.Ballot{},
+		meeting.Voting{},
+		ink.Stroke{},
+	} {
 		for _, f := range fieldsOf(reflect.TypeOf(of)) {
 			if name := strings.TrimSuffix(f, "?"); !strings.Contains(all, "`"+name+"`") {
 				t.Errorf("SPEC.md does not say what %s of %T is", name, of)

@@ -79,7 +79,8 @@ func ItemStream(meetingID, item string) string {
 // InkStream returns the name of the stream of a document's shared annotation layer. Clients subscribe to it while the
 // document is open.
 func InkStream(meetingID, item, document string) string {
-	return NameOf(meetingID, meeting.InkStream(meeting.LayerID{Item: meeting.ItemID(item), Document: meeting.DocumentID(document)})).String()
+	return NameOf(meetingID, meeting.InkStream(meeting.LayerID{Item: meeting.ItemID(item), Document: meeting.DocumentID(document)})).
+		String()
 }
 
 // PrivateStream returns the name of the event stream that holds the user's private notes in a meeting. The name

@@ -26,7 +26,9 @@ func numberTokens(number string) []string {
 	groups := strings.FieldsFunc(number, isNumberSeparator)
 	whole := 1 // the number of groups in the integer part
 	if first := groups[0]; len(first) <= digitsPerGroup && first[0] != '0' {
-		for at := len(first); whole < len(groups) && len(groups[whole]) == digitsPerGroup && number[at] == number[len(first)]; at += 1 + digitsPerGroup {
+		for at := len(first); whole < len(groups) &&
+			len(groups[whole]) == digitsPerGroup &&
+			number[at] == number[len(first)]; at += 1 + digitsPerGroup {
 			whole++
 		}
 	}

@@ -12,8 +12,10 @@ import (
 // Vietnamese offices sort people by given name, which is the last word of the full name.
 func TestPeopleAreSortedByTheirGivenNames(t *testing.T) {
 	want := []string{
-		"Đỗ Văn An", "Trần Thị An", "Đỗ Văn Ân", "Lê Thị Bích", "Nguyễn Văn Dũng", "Phạm Thị Duyên", "Bùi Quang Đạt", "Lê Văn Đạt",
-		"Hoa", "Lê Hoa", "Lê Thị Hoa", "Nguyễn Hòa", "Trần Văn Hoàn", "Lê Ánh Minh", "Nguyễn An Minh", "Nguyễn Văn Minh", "Nguyễn Văn Ước", "Trần Thị Y",
+		"Đỗ Văn An", "Trần Thị An", "Đỗ Văn Ân", "Lê Thị Bích", "Nguyễn Văn Dũng", "Phạm Thị Duyên", "Bùi Quang Đạt",
+		"Lê Văn Đạt",
+		"Hoa", "Lê Hoa", "Lê Thị Hoa", "Nguyễn Hòa", "Trần Văn Hoàn", "Lê Ánh Minh", "Nguyễn An Minh",
+		"Nguyễn Văn Minh", "Nguyễn Văn Ước", "Trần Thị Y",
 	}
 	got := slices.Clone(want)
 	for range 20 {

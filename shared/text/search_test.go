@@ -82,7 +82,16 @@ func TestQueryFind(t *testing.T) {
 }
 
 func TestQueryBounds(t *testing.T) {
-	for _, bad := range []string{"", "  ", "…", "-/-", "\xff\xfe", strings.Repeat("a", text.MaxQueryRunes+1), strings.Repeat("a", 1<<20), "\u202e"} {
+	for _, bad := range []string{
+		"",
+		"  ",
+		"…",
+		"-/-",
+		"\xff\xfe",
+		strings.Repeat("a", text.MaxQueryRunes+1),
+		strings.Repeat("a", 1<<20),
+		"\u202e",
+	} {
 		if q, ok := text.ParseQuery(bad); ok {
 			t.Errorf("%.20q is a query: %q", bad, q.Phrase())
 		}
@@ -102,7 +111,9 @@ func TestQueryBounds(t *testing.T) {
 // Query.Find on a page's words and a phrase search in the indexed text must agree on whether the page matches. The
 // search code may therefore use either method.
 func TestIndexAgreesWithFind(t *testing.T) {
-	syllable := rapid.SampledFrom([]string{"đầu", "Đầu", "dau", "tư", "tu", "(tư)", "hòa", "hoà", "HOA", "KT-XH", "xh", "12/TTr", "…", "ủy", "uỷ"})
+	syllable := rapid.SampledFrom([]string{
+		"đầu", "Đầu", "dau", "tư", "tu", "(tư)", "hòa", "hoà", "HOA", "KT-XH", "xh", "12/TTr", "…", "ủy", "uỷ",
+	})
 	rapid.Check(t, func(t *rapid.T) {
 		words := rapid.SliceOfN(syllable, 0, 12).Draw(t, "words")
 		input := strings.Join(rapid.SliceOfN(syllable, 1, 3).Draw(t, "typed"), " ")
@@ -144,7 +155,14 @@ func FuzzParseQuery(f *testing.F) {
 
 func TestMatchesAgreesWithFind(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		some := rapid.SliceOfN(rapid.SampledFrom([]string{"đầu", "Đầu-tư", "tư", "tu", "dau", "t", "tư,", "–", "đầu1", "1", "01", "250", "1.250", "1250", "1,05", "tƣ"}), 0, 9)
+		some := rapid.SliceOfN(
+			rapid.SampledFrom([]string{
+				"đầu", "Đầu-tư", "tư", "tu", "dau", "t", "tư,", "–", "đầu1", "1", "01", "250", "1.250", "1250", "1,05",
+				"tƣ",
+			}),
+			0,
+			9,
+		)
 		words := some.Draw(t, "words")
 		q, ok := text.ParseQuery(strings.Join(some.Draw(t, "typed"), " "))
 		if !ok {

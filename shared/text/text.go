@@ -49,7 +49,9 @@ func clean(s string, minRunes, maxRunes int, keepNewlines bool) (string, bool) {
 	// Repeat until the text stops changing. Removing a character can let a letter combine with an accent, and
 	// normalization can turn a mark into a space. The loop ends because no round makes the text longer.
 	out := norm.NFC.String(stripInvisible(norm.NFC.String(s), keepNewlines))
-	for again := norm.NFC.String(stripInvisible(out, keepNewlines)); again != out; again = norm.NFC.String(stripInvisible(out, keepNewlines)) {
+	for again := norm.NFC.String(
+		stripInvisible(out, keepNewlines),
+	); again != out; again = norm.NFC.String(stripInvisible(out, keepNewlines)) {
 		out = again
 	}
 	n := utf8.RuneCountInString(out)

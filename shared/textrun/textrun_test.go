@@ -11,7 +11,15 @@ import (
 
 func FuzzParse(f *testing.F) {
 	page := textrun.Page{Pending: true, Gzip: []byte("abc")}.AppendTo(nil)
-	for _, seed := range [][]byte{nil, page, page[:4], page[:7], bytes.Repeat(page, protocol.TextRunPages+1), {2, 0, 0, 0, 0}, {0, 255, 255, 255, 255}} {
+	for _, seed := range [][]byte{
+		nil,
+		page,
+		page[:4],
+		page[:7],
+		bytes.Repeat(page, protocol.TextRunPages+1),
+		{2, 0, 0, 0, 0},
+		{0, 255, 255, 255, 255},
+	} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {

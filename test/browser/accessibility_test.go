@@ -48,8 +48,11 @@ func unpackFromNPM(t testing.TB, dir, nameAndVersion, wantSHA512 string) {
 // checkWithAxe fails the test for each serious or critical violation on the current screen, and logs the others.
 func (b *browserTab) checkWithAxe(screen string) {
 	b.t.Helper()
-	eval[int](b, `(window.axeResult = null, axe.run({resultTypes: ["violations"], preload: false, rules: {"target-size": {enabled: true}}}).then(r => { window.axeResult = {
-		passes: r.passes.length, violations: r.violations.map(v => ({id: v.id, impact: v.impact, html: v.nodes.map(n => n.html).join(" ")}))} }), 0)`)
+	eval[int](
+		b,
+		`(window.axeResult = null, axe.run({resultTypes: ["violations"], preload: false, rules: {"target-size": {enabled: true}}}).then(r => { window.axeResult = {
+		passes: r.passes.length, violations: r.violations.map(v => ({id: v.id, impact: v.impact, html: v.nodes.map(n => n.html).join(" ")}))} }), 0)`,
+	)
 	b.waitFor("axe-core has finished", func() bool { return eval[bool](b, `window.axeResult !== null`) })
 	result := eval[struct {
 		Passes     int
@@ -376,8 +379,14 @@ func TestBrowserKeysAndSystemSettings(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	normal := b.waitForControl(textBox("signin.search_name"))
 	for key, wantCancelled := range map[string]bool{
-		`key: "F5"`: false, `key: "F11"`: false, `key: "r", ctrlKey: true`: false, `key: "r", metaKey: true`: false,
-		`key: "+", ctrlKey: true`: false, `key: "-", ctrlKey: true`: false, `key: "0", ctrlKey: true`: false, `key: "f", ctrlKey: true`: true,
+		`key: "F5"`:               false,
+		`key: "F11"`:              false,
+		`key: "r", ctrlKey: true`: false,
+		`key: "r", metaKey: true`: false,
+		`key: "+", ctrlKey: true`: false,
+		`key: "-", ctrlKey: true`: false,
+		`key: "0", ctrlKey: true`: false,
+		`key: "f", ctrlKey: true`: true,
 	} {
 		cancelled := eval[bool](b, `!document.body.dispatchEvent(new KeyboardEvent("keydown", {bubbles: true, cancelable: true, `+key+`}))`)
 		if cancelled != wantCancelled {
@@ -424,7 +433,11 @@ func TestBrowserZoom(t *testing.T) {
 	b.followPresenter(pages, 1)
 	for i, zoom := range []float64{1.25, 1.75, 1} {
 		b.device = zoomed(zoom)
-		callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: b.width, Height: b.height, DeviceScaleFactor: zoom})
+		callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{
+			Width:             b.width,
+			Height:            b.height,
+			DeviceScaleFactor: zoom,
+		})
 		b.waitFor("the page view is as wide as the window", func() bool {
 			at, _ := b.findStillControl(pageRegion(i + 1))
 			return math.Abs(at.w-float64(b.width)) <= 1

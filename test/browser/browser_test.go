@@ -51,10 +51,28 @@ type device struct {
 
 // These are the emulated devices. An iPad identifies itself as a Mac with a touch screen.
 var (
-	landscapeTablet = device{1180, 820, 2, "Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15", "MacIntel"}
-	portraitTablet  = device{800, 1280, 1, "Mozilla/5.0 (Linux; Android 14; SM-X200) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Safari/537.36", "Linux armv8l"}
-	phone           = device{360, 780, 3, "Mozilla/5.0 (Linux; Android 14; SM-A155F) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Mobile Safari/537.36", "Linux armv8l"}
-	laptop          = device{1366, 768, 1, "", ""}
+	landscapeTablet = device{
+		1180,
+		820,
+		2,
+		"Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15",
+		"MacIntel",
+	}
+	portraitTablet = device{
+		800,
+		1280,
+		1,
+		"Mozilla/5.0 (Linux; Android 14; SM-X200) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Safari/537.36",
+		"Linux armv8l",
+	}
+	phone = device{
+		360,
+		780,
+		3,
+		"Mozilla/5.0 (Linux; Android 14; SM-A155F) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Mobile Safari/537.36",
+		"Linux armv8l",
+	}
+	laptop = device{1366, 768, 1, "", ""}
 )
 
 // lowDPI returns the device with a pixel ratio of 1, which is faster with software graphics. Use it unless sharpness
@@ -103,9 +121,18 @@ func startFullBrowser(t testing.TB, srv *testServer) context.Context {
 	return startBrowserTrustingServer(t, srv, chromiumPath(t))
 }
 
-func startBrowserTrustingServer(t testing.TB, srv *testServer, program string, extraOptions ...chromedp.ExecAllocatorOption) context.Context {
+func startBrowserTrustingServer(
+	t testing.TB,
+	srv *testServer,
+	program string,
+	extraOptions ...chromedp.ExecAllocatorOption,
+) context.Context {
 	t.Helper()
-	ctx, end := launchBrowser(t, program, append(slices.Clone(extraOptions), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))...)
+	ctx, end := launchBrowser(
+		t,
+		program,
+		append(slices.Clone(extraOptions), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))...,
+	)
 	t.Cleanup(end)
 	return ctx
 }
@@ -120,7 +147,11 @@ func launchBrowser(t testing.TB, program string, extraOptions ...chromedp.ExecAl
 // faster than SwiftShader.
 func graphicsFlags() []chromedp.ExecAllocatorOption {
 	if mesa, _ := filepath.Glob("/usr/lib/*/libEGL_mesa.so.0"); len(mesa) == 0 {
-		return []chromedp.ExecAllocatorOption{chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "swiftshader"), chromedp.Flag("enable-unsafe-swiftshader", true)}
+		return []chromedp.ExecAllocatorOption{
+			chromedp.Flag("use-gl", "angle"),
+			chromedp.Flag("use-angle", "swiftshader"),
+			chromedp.Flag("enable-unsafe-swiftshader", true),
+		}
 	}
 	return []chromedp.ExecAllocatorOption{
 		chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "gl-egl"), chromedp.Flag("ignore-gpu-blocklist", true),
@@ -133,15 +164,27 @@ func graphicsFlags() []chromedp.ExecAllocatorOption {
 func launchWithProfile(t testing.TB, program, dir string, extraOptions ...chromedp.ExecAllocatorOption) (ctx context.Context, end func()) {
 	t.Helper()
 	allocator, stop := chromedp.NewExecAllocator(context.Background(), slices.Concat([]chromedp.ExecAllocatorOption{
-		chromedp.ExecPath(program), chromedp.NoSandbox, chromedp.Headless, chromedp.NoFirstRun, chromedp.NoDefaultBrowserCheck,
-		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("disable-background-timer-throttling", true),
-		chromedp.Flag("disable-backgrounding-occluded-windows", true), chromedp.Flag("disable-renderer-backgrounding", true),
-		chromedp.UserDataDir(dir), chromedp.WSURLReadTimeout(2 * time.Minute),
+		chromedp.ExecPath(program),
+		chromedp.NoSandbox,
+		chromedp.Headless,
+		chromedp.NoFirstRun,
+		chromedp.NoDefaultBrowserCheck,
+		chromedp.Flag("hide-scrollbars", true),
+		chromedp.Flag("disable-background-timer-throttling", true),
+		chromedp.Flag("disable-backgrounding-occluded-windows", true),
+		chromedp.Flag("disable-renderer-backgrounding", true),
+		chromedp.UserDataDir(dir),
+		chromedp.WSURLReadTimeout(2 * time.Minute),
 		// A headless browser reports no pointer. This gives it a mouse, which touch emulation replaces.
 		chromedp.Flag("blink-settings", "primaryPointerType=4,availablePointerTypes=4"),
 		// Disable updates and other background features.
-		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-extensions", true),
-		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,Translate,OptimizationHints,SpareRendererForSitePerProcess"),
+		chromedp.Flag("disable-background-networking", true),
+		chromedp.Flag("disable-component-update", true),
+		chromedp.Flag("disable-extensions", true),
+		chromedp.Flag(
+			"disable-features",
+			"WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,Translate,OptimizationHints,SpareRendererForSitePerProcess",
+		),
 	}, graphicsFlags(), extraOptions)...)
 	touches := new(touchCounter)
 	ctx, cancel := chromedp.NewContext(context.WithValue(allocator, touchCounterKey{}, touches), chromedp.WithDebugf(touches.observe))
@@ -175,10 +218,19 @@ func newTab(t testing.TB, browser context.Context, d device) *browserTab {
 	callCDP(b, network.Enable, network.EnableParams{})
 	callCDP(b, log.Enable, cdp.Empty{})
 	callCDP(b, runtime.Enable, cdp.Empty{})
-	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: d.width, Height: d.height, DeviceScaleFactor: d.scale, Mobile: d.userAgent != ""})
+	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{
+		Width:             d.width,
+		Height:            d.height,
+		DeviceScaleFactor: d.scale,
+		Mobile:            d.userAgent != "",
+	})
 	if d.userAgent != "" {
 		callCDP(b, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true, MaxTouchPoints: 10})
-		callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: d.userAgent, AcceptLanguage: "vi", Platform: d.platform})
+		callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{
+			UserAgent:      d.userAgent,
+			AcceptLanguage: "vi",
+			Platform:       d.platform,
+		})
 	}
 	return b
 }

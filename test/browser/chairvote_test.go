@@ -40,7 +40,8 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	}
 	s.waitForText(label("chair.next_item", "2"))
 	s.portraitTab.waitFor("the delegates see it", func() bool {
-		return changedPixelRatio(portraitBefore, s.portraitTab.screenshot()) > 0.01 && changedPixelRatio(landscapeBefore, s.landscapeTab.screenshot()) > 0.01
+		return changedPixelRatio(portraitBefore, s.portraitTab.screenshot()) > 0.01 &&
+			changedPixelRatio(landscapeBefore, s.landscapeTab.screenshot()) > 0.01
 	})
 	s.portraitTab.saveScreenshot("chairvote-result-portrait")
 	s.landscapeTab.saveScreenshot("chairvote-result-landscape")

@@ -88,7 +88,10 @@ func (b *browserTab) findStillControl(c control) (rect, bool) {
 
 func (b *browserTab) waitForControl(c control) (at rect) {
 	b.t.Helper()
-	b.waitFor("the "+c.role+" "+c.name+" is shown", func() (ok bool) { at, ok = b.findStillControl(c); return ok })
+	b.waitFor("the "+c.role+" "+c.name+" is shown", func() (ok bool) {
+		at, ok = b.findStillControl(c)
+		return ok
+	})
 	return at
 }
 
@@ -155,7 +158,13 @@ func (srv *testServer) bodyWords(page int) (words []string) {
 	var text protocol.PageText
 	for _, d := range srv.meetingState().Contents[srv.item].Documents {
 		if d.ID == srv.presentedPage.Document {
-			srv.call("GET", "/v1/meetings/"+srv.meetingID+"/items/"+string(srv.item)+"/documents/"+d.LatestVersion().Hash+"/pages/"+strconv.Itoa(page)+"/text", nil, &text)
+			srv.call(
+				"GET",
+				"/v1/meetings/"+srv.meetingID+"/items/"+string(srv.item)+"/documents/"+d.LatestVersion().Hash+"/pages/"+
+					strconv.Itoa(page)+"/text",
+				nil,
+				&text,
+			)
 		}
 	}
 	for _, line := range text.Lines {
@@ -176,6 +185,10 @@ func (srv *testServer) openSecretVote(vote meeting.VoteID, elector person) (ques
 	plan.Electors = meeting.NamedElectors
 	plan.Named = []meeting.PersonID{meeting.PersonID(elector.ID), meeting.PersonID(srv.personWithRole("chair").ID)}
 	srv.markAllPresent()
-	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: plan}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})
+	srv.sendAsChair(
+		meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: plan},
+		meeting.PoseVote{Item: srv.item, Vote: vote},
+		meeting.OpenVote{Item: srv.item, Vote: vote},
+	)
 	return plan.Question
 }

@@ -11,7 +11,10 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 	b := newTab(t, startBrowser(t, srv), laptop)
 	runsDesk := func() bool { return strings.Contains(b.clientURL(), "phonghop-desk-") }
 	isDeskCached := func() bool {
-		eval[int](b, `(window.cached = null, caches.match(document.body.dataset.deskProgram, {ignoreVary: true}).then((r) => { window.cached = !!r }), 0)`)
+		eval[int](
+			b,
+			`(window.cached = null, caches.match(document.body.dataset.deskProgram, {ignoreVary: true}).then((r) => { window.cached = !!r }), 0)`,
+		)
 		b.waitFor("the cache responds", func() bool { return eval[bool](b, `window.cached !== null`) })
 		return eval[bool](b, `window.cached`)
 	}

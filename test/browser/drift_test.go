@@ -37,8 +37,10 @@ func TestTapsThatDriftPressTheKeyThatTheyTouched(t *testing.T) {
 		"pen":         (*browserTab).penTap,
 		"pen after a hand that touched with a small part first": func(b *browserTab, from, to point) {
 			b.sendPenEvent(input.DispatchMouseEventTypeMouseMoved, from, 0)
-			callCDP(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: input.DispatchTouchEventTypeTouchStart,
-				TouchPoints: []*input.TouchPoint{{X: from.x, Y: from.y, ID: new(0.0), RadiusX: new(15.0), RadiusY: new(15.0)}}})
+			callCDP(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{
+				Type:        input.DispatchTouchEventTypeTouchStart,
+				TouchPoints: []*input.TouchPoint{{X: from.x, Y: from.y, ID: new(0.0), RadiusX: new(15.0), RadiusY: new(15.0)}},
+			})
 			b.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{from.x + 2, from.y + 2})
 			b.sendPalmTouch(input.DispatchTouchEventTypeTouchEnd)
 			b.penTap(from, to)
@@ -85,7 +87,10 @@ func (b *browserTab) dragUp(c control) {
 		path = append(path, path[len(path)-1])
 	}
 	b.touchPath(30*time.Millisecond, path...)
-	b.waitFor("the drag on "+c.name+" scrolls", func() bool { now, ok := b.findControl(c); return ok && now.y <= at.y-distance+2 })
+	b.waitFor("the drag on "+c.name+" scrolls", func() bool {
+		now, ok := b.findControl(c)
+		return ok && now.y <= at.y-distance+2
+	})
 }
 
 func TestDragThatStartsOnAControlScrolls(t *testing.T) {
@@ -103,7 +108,12 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	field := textBox("desk.kind")
 	b.tapAndExpect(button("common.more_actions"), button("desk.edit_details"))
 	b.tapAndExpect(button("desk.edit_details"), field)
-	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: b.width, Height: 620, DeviceScaleFactor: b.scale, Mobile: true})
+	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{
+		Width:             b.width,
+		Height:            620,
+		DeviceScaleFactor: b.scale,
+		Mobile:            true,
+	})
 	eval[int](b, `(document.activeElement.blur(), 0)`)
 	b.dragUp(field)
 	if b.hasKeyboard() {
@@ -112,7 +122,12 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	b.tapAndWait(field, b.hasKeyboard)
 	b.dragUp(field) // now an HTML input covers it
 
-	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: b.width, Height: 400, DeviceScaleFactor: b.scale, Mobile: true})
+	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{
+		Width:             b.width,
+		Height:            400,
+		DeviceScaleFactor: b.scale,
+		Mobile:            true,
+	})
 	inputMiddle := func() float64 {
 		return eval[float64](b, `(r => r.y + r.height / 2)(document.getElementById("keyboard").getBoundingClientRect())`)
 	}
@@ -121,7 +136,10 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	const headerHeight = 56
 	for i := 0; i < 10 && inputMiddle() > headerHeight; i++ {
 		y := inputMiddle() + 20 // a finger that lifts beside the field would end the input
-		b.touchPath(30*time.Millisecond, append(linePoints(point{100, y}, point{100, y - 40}, 8), slices.Repeat([]point{{100, y - 40}}, 6)...)...)
+		b.touchPath(
+			30*time.Millisecond,
+			append(linePoints(point{100, y}, point{100, y - 40}, 8), slices.Repeat([]point{{100, y - 40}}, 6)...)...,
+		)
 		b.waitUntilScreenIsStable()
 	}
 	b.saveScreenshot("field-behind-the-header")

@@ -44,7 +44,10 @@ func (chrome) evaluate(ctx context.Context, expression string) (json.RawMessage,
 }
 
 func (chrome) screenshot(ctx context.Context) ([]byte, error) {
-	shot, err := chromedp.Call(ctx, page.CaptureScreenshot, page.CaptureScreenshotParams{Format: page.CaptureScreenshotFormatPng, OptimizeForSpeed: new(true)})
+	shot, err := chromedp.Call(ctx, page.CaptureScreenshot, page.CaptureScreenshotParams{
+		Format:           page.CaptureScreenshotFormatPng,
+		OptimizeForSpeed: new(true),
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +74,11 @@ func (chrome) typeText(ctx context.Context, text string) error {
 		letters := []rune(strings.TrimSuffix(word, " "))
 		for n := 1; n <= len(letters); n++ {
 			at := int64(n)
-			_, err := chromedp.Call(ctx, input.ImeSetComposition, input.ImeSetCompositionParams{Text: string(letters[:n]), SelectionStart: at, SelectionEnd: at})
+			_, err := chromedp.Call(ctx, input.ImeSetComposition, input.ImeSetCompositionParams{
+				Text:           string(letters[:n]),
+				SelectionStart: at,
+				SelectionEnd:   at,
+			})
 			if err != nil {
 				return err
 			}
@@ -114,7 +121,12 @@ func fingerActions(kind input.DispatchTouchEventType, at []point) (all []any) {
 }
 
 func touchInputSource(number int, steps []map[string]any) map[string]any {
-	return inputSource("pointer", "finger"+strconv.Itoa(number), map[string]any{"parameters": map[string]any{"pointerType": "touch"}}, steps...)
+	return inputSource(
+		"pointer",
+		"finger"+strconv.Itoa(number),
+		map[string]any{"parameters": map[string]any{"pointerType": "touch"}},
+		steps...,
+	)
 }
 
 // webdriverKeys maps non-printing keys to their WebDriver codes.

@@ -95,8 +95,14 @@ func newFirefoxTab(t testing.TB, srv *testServer, d device) *browserTab {
 		return true
 	})
 	ended := make(chan struct{})
-	go func() { defer close(ended); f.readLoop() }()
-	t.Cleanup(func() { _ = f.ws.Close(); <-ended })
+	go func() {
+		defer close(ended)
+		f.readLoop()
+	}()
+	t.Cleanup(func() {
+		_ = f.ws.Close()
+		<-ended
+	})
 	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
 	if err := f.startSession(ctx, d); err != nil {
@@ -112,12 +118,25 @@ func startXvfb(t testing.TB, d device) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(t.Context(), "Xvfb", "-displayfd", "3", "-nolisten", "tcp", "-screen", "0", fmt.Sprintf("%dx%dx24", d.width+200, d.height+200))
+	cmd := exec.CommandContext(
+		t.Context(),
+		"Xvfb",
+		"-displayfd",
+		"3",
+		"-nolisten",
+		"tcp",
+		"-screen",
+		"0",
+		fmt.Sprintf("%dx%dx24", d.width+200, d.height+200),
+	)
 	cmd.ExtraFiles = []*os.File{writeEnd}
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = cmd.Process.Kill(); _ = cmd.Wait() })
+	t.Cleanup(func() {
+		_ = cmd.Process.Kill()
+		_ = cmd.Wait()
+	})
 	_ = writeEnd.Close()
 	output, err := bufio.NewReader(number).ReadString('\n')
 	if err != nil {
@@ -151,7 +170,10 @@ func addCAToNSS(t testing.TB, dir string, caCert []byte) {
 	if err := os.WriteFile(file, caCert, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for _, args := range [][]string{{"-d", "sql:" + dir, "-N", "--empty-password"}, {"-d", "sql:" + dir, "-A", "-t", "C,,", "-n", "phonghop", "-i", file}} {
+	for _, args := range [][]string{
+		{"-d", "sql:" + dir, "-N", "--empty-password"},
+		{"-d", "sql:" + dir, "-A", "-t", "C,,", "-n", "phonghop", "-i", file},
+	} {
 		if out, err := exec.Command("certutil", args...).CombinedOutput(); err != nil {
 			t.Fatalf("certutil %v: %v\n%s", args, err, out)
 		}

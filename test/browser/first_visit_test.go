@@ -52,8 +52,12 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 		"no Go runtime":           {`Object.defineProperty(window, "Go", {set() {}})`, "quá cũ", []string{"#boot-plain", "#boot-help"}},
 		"no WebGL":                {`HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
 		"no WebGL, detected late": {lateWorker, "WebGL", []string{"#boot-plain", "#boot-help"}},
-		"no WebGL API":            {`delete window.WebGLRenderingContext; HTMLCanvasElement.prototype.getContext = () => null`, "WebGL", []string{"#boot-plain", "#boot-help"}},
-		"captive portal":          {wrongAnswer, "đăng nhập mạng", []string{"#boot-again", "#boot-help"}},
+		"no WebGL API": {
+			`delete window.WebGLRenderingContext; HTMLCanvasElement.prototype.getContext = () => null`,
+			"WebGL",
+			[]string{"#boot-plain", "#boot-help"},
+		},
+		"captive portal": {wrongAnswer, "đăng nhập mạng", []string{"#boot-again", "#boot-help"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newTab(t, browser, phone)
@@ -74,7 +78,10 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 				return
 			}
 			b.takeConsoleOutput() // the client may have started before the WebGL check, and then logged its failure
-			b.do("open the HTML reader", chromedp.Navigate(h.proxyURL+eval[string](b, `document.querySelector("#boot-plain").getAttribute("href")`)))
+			b.do(
+				"open the HTML reader",
+				chromedp.Navigate(h.proxyURL+eval[string](b, `document.querySelector("#boot-plain").getAttribute("href")`)),
+			)
 			b.readDocumentWithoutJS(h)
 		})
 	}
@@ -84,7 +91,12 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 func TestMissingWebGLStopsDownload(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	browser, end := launchBrowser(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("disable-3d-apis", true))
+	browser, end := launchBrowser(
+		t,
+		chromiumPath(t),
+		chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()),
+		chromedp.Flag("disable-3d-apis", true),
+	)
 	t.Cleanup(end)
 	b := newTab(t, browser, phone)
 	h.proxy.setBandwidth(300_000)
@@ -105,7 +117,10 @@ func (b *browserTab) readDocumentWithoutJS(srv *testServer) {
 	b.signInOnPages(p, p.PIN, "")
 	b.waitFor("meetings are listed", func() bool { return eval[bool](b, `!!document.querySelector("main[data-person] li a")`) })
 	b.saveScreenshot("plain-meetings")
-	for _, step := range []string{`document.querySelector("li a[href^='/read/']")`, `document.querySelector("li a[href*='/read/'][href*='/i']")||document.querySelector("li a")`} {
+	for _, step := range []string{
+		`document.querySelector("li a[href^='/read/']")`,
+		`document.querySelector("li a[href*='/read/'][href*='/i']")||document.querySelector("li a")`,
+	} {
 		b.tapElement(step)
 		time.Sleep(time.Second)
 		b.saveScreenshot("plain-step")
@@ -151,7 +166,11 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 		if installed {
 			installCA(t, home, h.fetchBody("/authority.pem"))
 		}
-		ctx, end := launchBrowser(t, chromiumPath(t), chromedp.Env("HOME="+home, "XDG_CONFIG_HOME="+filepath.Join(home, "config"), "XDG_DATA_HOME="+filepath.Join(home, "data")))
+		ctx, end := launchBrowser(t, chromiumPath(t), chromedp.Env(
+			"HOME="+home,
+			"XDG_CONFIG_HOME="+filepath.Join(home, "config"),
+			"XDG_DATA_HOME="+filepath.Join(home, "data"),
+		))
 		b := newTab(t, ctx, laptop)
 		opened, cancel := context.WithTimeout(b.ctx, time.Minute)
 		err := chromedp.Do(opened, chromedp.Navigate(h.url+"/join"))
@@ -188,7 +207,10 @@ func installCA(t *testing.T, home string, caCert []byte) {
 	if err := os.WriteFile(file, caCert, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for _, args := range [][]string{{"-d", "sql:" + db, "-N", "--empty-password"}, {"-d", "sql:" + db, "-A", "-t", "C,,", "-n", "phonghop", "-i", file}} {
+	for _, args := range [][]string{
+		{"-d", "sql:" + db, "-N", "--empty-password"},
+		{"-d", "sql:" + db, "-A", "-t", "C,,", "-n", "phonghop", "-i", file},
+	} {
 		if out, err := exec.Command("certutil", args...).CombinedOutput(); err != nil {
 			t.Fatalf("certutil %v: %v\n%s", args, err, out)
 		}
@@ -217,7 +239,9 @@ func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
 	b.addInitScript(`window.asked = []; const focus = HTMLElement.prototype.focus;
 		HTMLElement.prototype.focus = function (o) { if (this.id.startsWith("keyboard")) window.asked.push(window.event ? window.event.type : ""); return focus.call(this, o); }`)
 	b.visit(h.proxyURL + "/")
-	b.tapAndWait(textBox("signin.search_name"), func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) })
+	b.tapAndWait(textBox("signin.search_name"), func() bool {
+		return eval[bool](b, `document.getElementById("keyboard").className === "open"`)
+	})
 	if asked := eval[string](b, `window.asked.join(" ")`); !strings.Contains(asked, "touchend") {
 		t.Errorf("focus was set during the events %q, want touchend", asked)
 	}
@@ -225,7 +249,9 @@ func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
 		t.Error("the input has no focus")
 	}
 	b.typeText("Nguyễn")
-	b.waitFor("the typed text is in the field", func() bool { return eval[string](b, `document.getElementById("keyboard").value`) == "Nguyễn" })
+	b.waitFor("the typed text is in the field", func() bool {
+		return eval[string](b, `document.getElementById("keyboard").value`) == "Nguyễn"
+	})
 	b.assertNoConsoleErrors()
 }
 
@@ -269,7 +295,9 @@ func TestLostRuntimeScriptIsRequestedAgain(t *testing.T) {
 	h := startServer(t)
 	b := newTab(t, startBrowser(t, h), phone.lowDPI())
 	block := func(on bool) {
-		callCDP(b, network.SetBlockedURLs, network.SetBlockedURLsParams{URLPatterns: []*network.BlockPattern{{URLPattern: "*://*:*/client/wasm_exec*", Block: on}}})
+		callCDP(b, network.SetBlockedURLs, network.SetBlockedURLsParams{
+			URLPatterns: []*network.BlockPattern{{URLPattern: "*://*:*/client/wasm_exec*", Block: on}},
+		})
 	}
 	block(true)
 	b.navigate(h.proxyURL + "/")

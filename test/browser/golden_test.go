@@ -228,14 +228,22 @@ func TestGoldenImagesDifferBetweenScreens(t *testing.T) {
 // setLanguageToVietnamese sets the browser's language to Vietnamese, whatever the system locale.
 func (b *browserTab) setLanguageToVietnamese() {
 	b.t.Helper()
-	callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: eval[string](b, `navigator.userAgent`), AcceptLanguage: "vi", Platform: b.platform})
+	callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{
+		UserAgent:      eval[string](b, `navigator.userAgent`),
+		AcceptLanguage: "vi",
+		Platform:       b.platform,
+	})
 }
 
 // useBundledFonts loads the project's fonts into the page, because system fonts vary.
 func (b *browserTab) useBundledFonts() {
 	b.t.Helper()
 	for weight, font := range map[string][]byte{"400": fonts.NotoSansRegular, "700": fonts.NotoSansBold} {
-		eval[int](b, `(document.fonts.add(new FontFace("Noto Sans", Uint8Array.from(atob("`+base64.StdEncoding.EncodeToString(font)+`"), c => c.charCodeAt(0)), {weight: "`+weight+`"})), 0)`)
+		eval[int](
+			b,
+			`(document.fonts.add(new FontFace("Noto Sans", Uint8Array.from(atob("`+
+				base64.StdEncoding.EncodeToString(font)+`"), c => c.charCodeAt(0)), {weight: "`+weight+`"})), 0)`,
+		)
 	}
 	eval[int](b, `(document.querySelectorAll("code").forEach(c => { c.style.fontFamily = "Noto Sans" }), 0)`)
 	b.waitFor("the fonts are loaded", func() bool {
@@ -250,7 +258,10 @@ func TestJoinPageMatchesGolden(t *testing.T) {
 		b := newTab(t, startFullBrowser(t, h), x.device) // the browser renders this text, and the headless shell lays it out differently
 		b.setLanguageToVietnamese()
 		b.do("open the join page", chromedp.Navigate(h.proxyURL+"/join"))
-		eval[int](b, `(document.querySelectorAll("code").forEach((c, i) => { c.textContent = ["192.168.1.10:8443", "AAAA BBBB CCCC"][i % 2] }), 0)`)
+		eval[int](
+			b,
+			`(document.querySelectorAll("code").forEach((c, i) => { c.textContent = ["192.168.1.10:8443", "AAAA BBBB CCCC"][i % 2] }), 0)`,
+		)
 		b.useBundledFonts()
 		b.assertMatchesGolden(x.name + "-join")
 	}

@@ -21,7 +21,11 @@ import (
 func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 	srv.t.Helper()
 	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}
-	ws, resp, err := d.DialContext(srv.t.Context(), strings.Replace(srv.url, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + token}})
+	ws, resp, err := d.DialContext(
+		srv.t.Context(),
+		strings.Replace(srv.url, "https:", "wss:", 1)+"/v1/socket",
+		http.Header{"Authorization": {"Bearer " + token}},
+	)
 	if err != nil {
 		srv.t.Fatal(err)
 	}
@@ -31,7 +35,11 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 	}()
 	stream := "private_notes/" + srv.meetingID
 	if err := ws.WriteJSON(protocol.Message{
-		Type: protocol.TypeHello, Version: protocol.Version, ClientID: uuid.NewString(), Program: "test", StreamPositions: []protocol.Position{{Stream: stream}},
+		Type:            protocol.TypeHello,
+		Version:         protocol.Version,
+		ClientID:        uuid.NewString(),
+		Program:         "test",
+		StreamPositions: []protocol.Position{{Stream: stream}},
 	}); err != nil {
 		srv.t.Fatal(err)
 	}
@@ -58,14 +66,28 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 func (srv *testServer) signInOverAPI(p person) (token string) {
 	srv.t.Helper()
 	var s protocol.Session
-	srv.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}}, &s)
+	srv.call(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}},
+		&s,
+	)
 	return s.Token
 }
 
 // sendPenEvent sends a pen event with the given pressure.
 func (b *browserTab) sendPenEvent(kind input.DispatchMouseEventType, at point, force float64) {
 	b.t.Helper()
-	p := input.DispatchMouseEventParams{Type: kind, X: at.x, Y: at.y, Force: force, Button: input.MouseButtonLeft, Buttons: 1, ClickCount: 1, PointerType: input.DispatchMouseEventPointerTypePen}
+	p := input.DispatchMouseEventParams{
+		Type:        kind,
+		X:           at.x,
+		Y:           at.y,
+		Force:       force,
+		Button:      input.MouseButtonLeft,
+		Buttons:     1,
+		ClickCount:  1,
+		PointerType: input.DispatchMouseEventPointerTypePen,
+	}
 	if kind == input.DispatchMouseEventTypeMouseReleased {
 		p.Buttons = 0
 	}
@@ -79,7 +101,11 @@ func (b *browserTab) drawLine(from, to point, onStep func(step int)) {
 	b.sendPenEvent(input.DispatchMouseEventTypeMousePressed, from, 0.1)
 	for i := 1; i <= steps; i++ {
 		part := float64(i) / steps
-		b.sendPenEvent(input.DispatchMouseEventTypeMouseMoved, point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}, 0.1+0.8*part)
+		b.sendPenEvent(
+			input.DispatchMouseEventTypeMouseMoved,
+			point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part},
+			0.1+0.8*part,
+		)
 		if onStep != nil {
 			onStep(i)
 		}
@@ -221,7 +247,11 @@ func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 		case step == 4:
 			b.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, at, point{at.x + 40, at.y + 60})
 		case step > 4 && step < 9:
-			b.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{at.x - float64(step)*5, at.y}, point{at.x + 40 - float64(step)*5, at.y + 60})
+			b.sendPalmTouch(
+				input.DispatchTouchEventTypeTouchMove,
+				point{at.x - float64(step)*5, at.y},
+				point{at.x + 40 - float64(step)*5, at.y + 60},
+			)
 		case step == 9:
 			b.sendPalmTouch(input.DispatchTouchEventTypeTouchCancel)
 		}

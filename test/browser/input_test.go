@@ -67,7 +67,10 @@ func (b *browserTab) touchPaths(interval time.Duration, paths ...[]point) {
 	var steps []map[string]any
 	for _, path := range paths {
 		for i, at := range append(slices.Clone(path), path[len(path)-1]) {
-			e := input.DispatchTouchEventParams{Type: input.DispatchTouchEventTypeTouchMove, TouchPoints: []*input.TouchPoint{{X: at.x, Y: at.y, ID: new(0.0)}}}
+			e := input.DispatchTouchEventParams{
+				Type:        input.DispatchTouchEventTypeTouchMove,
+				TouchPoints: []*input.TouchPoint{{X: at.x, Y: at.y, ID: new(0.0)}},
+			}
 			switch i {
 			case 0:
 				e.Type = input.DispatchTouchEventTypeTouchStart
@@ -130,7 +133,10 @@ func dispatchTouches(ctx context.Context, interval time.Duration, events []input
 // waitFrames waits until the client has drawn several frames, so that it has processed earlier input.
 func (b *browserTab) waitFrames() {
 	b.t.Helper()
-	eval[int](b, `(() => { window.toDraw = 12; const drawn = () => { if (--window.toDraw > 0) requestAnimationFrame(drawn) }; requestAnimationFrame(drawn); return 0 })()`)
+	eval[int](
+		b,
+		`(() => { window.toDraw = 12; const drawn = () => { if (--window.toDraw > 0) requestAnimationFrame(drawn) }; requestAnimationFrame(drawn); return 0 })()`,
+	)
 	time.Sleep(400 * time.Millisecond)
 	b.waitFor("frames are drawn", func() bool { return eval[int](b, `window.toDraw`) <= 0 })
 }

@@ -130,7 +130,9 @@ func (b *browserTab) typeText(text string) {
 // openNameField taps the field above the list of names.
 func (b *browserTab) openNameField() {
 	b.t.Helper()
-	b.tapAndWait(textBox("signin.search_name"), func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) })
+	b.tapAndWait(textBox("signin.search_name"), func() bool {
+		return eval[bool](b, `document.getElementById("keyboard").className === "open"`)
+	})
 }
 
 // signIn signs a person in on a shared device, by touch and keyboard.
@@ -150,7 +152,9 @@ func (b *browserTab) choosePerson(p person) {
 	} else { // each letter is a frame
 		callCDP(b, input.InsertText, input.InsertTextParams{Text: p.Name})
 	}
-	b.waitFor("the name is in the field", func() bool { return eval[string](b, textBox("signin.search_name").element()+`.value`) == p.Name })
+	b.waitFor("the name is in the field", func() bool {
+		return eval[string](b, textBox("signin.search_name").element()+`.value`) == p.Name
+	})
 	b.saveScreenshot("name")
 	shared := button("signin.shared")
 	pin := textBox("a11y.pin")
@@ -275,7 +279,10 @@ func TestTouchScrollsLists(t *testing.T) {
 			x := float64(b.width) / 2
 			b.drag(12, [2]point{{x, float64(b.height) * 0.8}, {x, float64(b.height) * 0.4}})
 			b.waitFor("the list has moved", func() bool { return changedPixelRatio(before, b.screenshot()) > 0.02 })
-			moved := eval[float64](b, "Math.abs(scrollX)+Math.abs(scrollY)+Math.abs(visualViewport.offsetTop)+Math.abs(visualViewport.scale-1)")
+			moved := eval[float64](
+				b,
+				"Math.abs(scrollX)+Math.abs(scrollY)+Math.abs(visualViewport.offsetTop)+Math.abs(visualViewport.scale-1)",
+			)
 			if moved != 0 {
 				t.Errorf("the page itself moved: %v", moved)
 			}
@@ -356,13 +363,17 @@ func TestPageBlocksForeignScriptsAndHidesSession(t *testing.T) {
 	p := h.personWithRole("delegate")
 	got := eval[string](b, `(() => { const r = new XMLHttpRequest(); r.open("POST", "/v1/sessions", false);
 		r.setRequestHeader("Content-Type", "application/json"); r.setRequestHeader("X-Phonghop-Cookie", "1");
-		r.send(JSON.stringify({person: "`+p.ID+`", pin: "`+p.PIN+`", device: {id: "d"}})); return r.status + " " + JSON.parse(r.responseText).token + document.cookie; })()`)
+		r.send(JSON.stringify({person: "`+p.ID+`", pin: "`+p.PIN+
+		`", device: {id: "d"}})); return r.status + " " + JSON.parse(r.responseText).token + document.cookie; })()`)
 	if got != "201 " {
 		t.Errorf("signed in with %q: scripts must not see the session token", got)
 	}
 	// The script is inserted from a timer, because expressions run by the debugger have more rights than the page.
-	eval[int](b, `setTimeout(() => { const s = document.createElement("script"); s.textContent = "window.injected = 1"; document.body.appendChild(s);
-		try { eval("window.injected = 1") } catch (e) { window.refused = 1 } }, 0)`)
+	eval[int](
+		b,
+		`setTimeout(() => { const s = document.createElement("script"); s.textContent = "window.injected = 1"; document.body.appendChild(s);
+		try { eval("window.injected = 1") } catch (e) { window.refused = 1 } }, 0)`,
+	)
 	b.waitFor("the injection has run", func() bool { return eval[bool](b, `!!window.refused || !!window.injected`) })
 	ran := eval[bool](b, `!!window.injected`)
 	if ran {

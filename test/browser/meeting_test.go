@@ -171,7 +171,11 @@ func (b *browserTab) setOffline(offline bool) {
 	callCDP(b, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
 		MatchedNetworkConditions: []*network.Conditions{{Offline: offline, DownloadThroughput: -1, UploadThroughput: -1}},
 	})
-	callCDP(b, network.OverrideNetworkState, network.OverrideNetworkStateParams{Offline: offline, DownloadThroughput: -1, UploadThroughput: -1})
+	callCDP(b, network.OverrideNetworkState, network.OverrideNetworkStateParams{
+		Offline:            offline,
+		DownloadThroughput: -1,
+		UploadThroughput:   -1,
+	})
 }
 
 // joinAndOpenMeeting makes both delegates join. Then the chair opens the meeting and starts its first item.
@@ -187,8 +191,10 @@ func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.press(label("chair.open_meeting"))
 	s.press(label("attendance.open_anyway"))
 	s.press(label("chair.start_item", "1"))
-	s.waitForText(label("chair.presenter_absent"))                                                         // the reporter has not checked in
-	s.sendAsChair(meeting.GivePresenter{Item: s.item, To: meeting.PersonID(s.personWithRole("chair").ID)}) // the item starts with its reporter
+	// the reporter has not checked in
+	s.waitForText(label("chair.presenter_absent"))
+	// the item starts with its reporter
+	s.sendAsChair(meeting.GivePresenter{Item: s.item, To: meeting.PersonID(s.personWithRole("chair").ID)})
 	s.waitForText(s.personWithRole("chair").Name)
 	s.portraitTab.followPresenter(s.referencePages, 1)
 	s.landscapeTab.followPresenter(s.referencePages, 1)

@@ -112,7 +112,11 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 	}
 	plan.Question = "Nhân sự?"
 	h.markAllPresent()
-	h.sendAsChair(meeting.PrepareVote{Item: h.item, Vote: "v1", Plan: plan}, meeting.PoseVote{Item: h.item, Vote: "v1"}, meeting.OpenVote{Item: h.item, Vote: "v1"})
+	h.sendAsChair(
+		meeting.PrepareVote{Item: h.item, Vote: "v1", Plan: plan},
+		meeting.PoseVote{Item: h.item, Vote: "v1"},
+		meeting.OpenVote{Item: h.item, Vote: "v1"},
+	)
 	if v, _ := h.meetingState().Contents[h.item].FindVote("v1"); v.State != meeting.AcceptingBallots {
 		t.Fatalf("the vote is %s", v.State)
 	}

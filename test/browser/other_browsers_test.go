@@ -45,7 +45,10 @@ func (b *browserTab) joinMeeting(srv *testServer, refPages referencePages) {
 	b.waitUntilPresentedDocumentIsCached()
 	b.saveScreenshot("other-browser")
 	// A browser that can run pdfium must use it, and any other must fall back to page images.
-	canRender := eval[bool](b, `WebAssembly.validate(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 10, 8, 1, 6, 0, 31, 64, 0, 11, 11]))`)
+	canRender := eval[bool](
+		b,
+		`WebAssembly.validate(new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 10, 8, 1, 6, 0, 31, 64, 0, 11, 11]))`,
+	)
 	b.t.Logf("supports try_table, which pdfium needs: %v", canRender)
 	if renders := b.countStoredKeys("pages", checkedPDFKeyPattern) > 0; renders != canRender {
 		b.t.Errorf("renders PDFs: got %v, want %v; console: %q", renders, canRender, b.takeConsoleOutput())

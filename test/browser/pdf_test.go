@@ -86,8 +86,12 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 		count++
 		hash = h.attachPDF(item, "sample-"+strconv.Itoa(count), "Mẫu", pdf)
 		image := h.fetchBody(h.documentPath(item, hash) + "/pages/1?width=1600")
-		eval[int](b, fmt.Sprintf(`(compare(%q, %q, %q), 0)`, hash, base64.StdEncoding.EncodeToString(pdf), base64.StdEncoding.EncodeToString(image)))
-		b.waitFor("the page is compared", func() bool { result = eval[string](b, `window.result`); return result != "" })
+		eval[int](b, fmt.Sprintf(`(compare(%q, %q, %q), 0)`,
+			hash, base64.StdEncoding.EncodeToString(pdf), base64.StdEncoding.EncodeToString(image)))
+		b.waitFor("the page is compared", func() bool {
+			result = eval[string](b, `window.result`)
+			return result != ""
+		})
 		return result
 	}
 	samples, err := filepath.Glob("../../server/tools/compare/samples/*.pdf")
@@ -119,7 +123,10 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 // documentTraffic returns the number of the tab's requests for documents, and the bytes of their responses.
 func (b *browserTab) documentTraffic() (requests, bytes int64) {
 	b.t.Helper()
-	sizes := eval[[]int64](b, `performance.getEntriesByType("resource").filter(e => e.name.includes("/documents/")).map(e => e.encodedBodySize)`)
+	sizes := eval[[]int64](
+		b,
+		`performance.getEntriesByType("resource").filter(e => e.name.includes("/documents/")).map(e => e.encodedBodySize)`,
+	)
 	for _, size := range sizes {
 		bytes += size
 	}
@@ -185,7 +192,9 @@ func TestPageImagesReplaceFailingPDFWorker(t *testing.T) {
 			b.visit(h.proxyURL + "/")
 			b.signIn(h.personWithRole("delegate"))
 			b.followPresenter(all, 1)
-			b.waitFor("the page images are cached", func() bool { return b.countStoredKeys("pages", pageImageKeyPattern) >= referencePageCount })
+			b.waitFor("the page images are cached", func() bool {
+				return b.countStoredKeys("pages", pageImageKeyPattern) >= referencePageCount
+			})
 			h.proxy.setDisconnected(true)
 			b.pressKeys(kb.ArrowRight)
 			b.waitForPage(all, 2)

@@ -131,7 +131,10 @@ func (b *browserTab) pageImageDifference(screen, page integralImage, pageRect, c
 			if u < 0.02 || v < 0.02 || u > 0.98 || v > 0.98 {
 				continue
 			}
-			sum += math.Abs(screen.meanAround(x*b.scale, y*b.scale, reach*b.scale) - page.meanAround(u*float64(page.w), v*float64(page.h), reach*float64(page.w)/pageRect.w))
+			sum += math.Abs(
+				screen.meanAround(x*b.scale, y*b.scale, reach*b.scale) -
+					page.meanAround(u*float64(page.w), v*float64(page.h), reach*float64(page.w)/pageRect.w),
+			)
 			n++
 		}
 	}

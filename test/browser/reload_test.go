@@ -29,7 +29,10 @@ func (b *browserTab) reload() {
 // waitUntilReadyForOffline waits until the service worker can start the client offline.
 func (b *browserTab) waitUntilReadyForOffline() {
 	b.t.Helper()
-	eval[int](b, `navigator.serviceWorker.ready.then(r => { window.startable = r.active && r.active.state; if (r.active) r.active.onstatechange = () => { window.startable = r.active.state } }), 0`)
+	eval[int](
+		b,
+		`navigator.serviceWorker.ready.then(r => { window.startable = r.active && r.active.state; if (r.active) r.active.onstatechange = () => { window.startable = r.active.state } }), 0`,
+	)
 	b.waitFor("the client files are cached", func() bool { return eval[bool](b, `window.startable === "activated"`) })
 }
 
@@ -81,7 +84,8 @@ func (b *browserTab) countOutboxes() int {
 func (b *browserTab) countPendingPageTurns(pageNumber int) int {
 	b.t.Helper()
 	return b.countInDB("small", "getAll", `d => { const t = new TextDecoder().decode(d.slice(8)), at = t.indexOf("{");
-		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.body.kind === "page.show" && p.body.data.page === `+strconv.Itoa(pageNumber)+`) }`)
+		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.body.kind === "page.show" && p.body.data.page === `+
+		strconv.Itoa(pageNumber)+`) }`)
 }
 
 // waitForPageTurnInOutbox waits until the command to show the page is stored on the device.
@@ -110,7 +114,10 @@ func (b *browserTab) recordCommands() func() map[string]int {
 	err := chromedp.Listen(b.ctx, func(e any) {
 		frame, ok := e.(*network.EventWebSocketFrameSent)
 		var m protocol.Message
-		if !ok || json.Unmarshal(frame.Response.PayloadData, &m) != nil || m.Type != protocol.TypeCommand || !strings.Contains(string(m.Body), `"page.show"`) {
+		if !ok ||
+			json.Unmarshal(frame.Response.PayloadData, &m) != nil ||
+			m.Type != protocol.TypeCommand ||
+			!strings.Contains(string(m.Body), `"page.show"`) {
 			return
 		}
 		b.mu.Lock()
@@ -303,7 +310,12 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 		try(t, b)
 	})
 	t.Run("incognito", func(t *testing.T) {
-		ctx, end := launchBrowser(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("incognito", true))
+		ctx, end := launchBrowser(
+			t,
+			chromiumPath(t),
+			chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()),
+			chromedp.Flag("incognito", true),
+		)
 		t.Cleanup(end)
 		try(t, newTab(t, ctx, portraitTablet))
 	})

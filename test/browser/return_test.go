@@ -16,7 +16,9 @@ func (b *browserTab) goBack() {
 
 func (b *browserTab) waitForAddress(want string) {
 	b.t.Helper()
-	b.waitFor("the address is #"+strings.ReplaceAll(want, "/", " "), func() bool { return eval[string](b, `location.hash.slice(1)`) == want })
+	b.waitFor("the address is #"+strings.ReplaceAll(want, "/", " "), func() bool {
+		return eval[string](b, `location.hash.slice(1)`) == want
+	})
 }
 
 // watchPDFWorkerScript sets window.pdfWorkerStarted when the worker has loaded pdfium.
@@ -99,7 +101,10 @@ func TestReloadKeepsPlaceAndMeetingTab(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
-	for _, to := range []struct{ key, address string }{{"agenda.people", "/meeting/" + h.meetingID + "/tab/people"}, {"place.tasks", "/tasks"}} {
+	for _, to := range []struct{ key, address string }{
+		{"agenda.people", "/meeting/" + h.meetingID + "/tab/people"},
+		{"place.tasks", "/tasks"},
+	} {
 		b.selectButton(button(to.key))
 		b.waitForAddress(to.address)
 		b.reload()

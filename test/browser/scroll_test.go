@@ -14,7 +14,11 @@ func (b *browserTab) fling(from point, distance, speed float64) {
 	const steps = 10
 	began := float64(time.Now().UnixMicro()) / 1e6
 	touch := func(kind input.DispatchTouchEventType, part float64, points ...point) {
-		p := input.DispatchTouchEventParams{Type: kind, TouchPoints: []*input.TouchPoint{}, Timestamp: input.TimeSinceEpoch(began + distance/speed*part)}
+		p := input.DispatchTouchEventParams{
+			Type:        kind,
+			TouchPoints: []*input.TouchPoint{},
+			Timestamp:   input.TimeSinceEpoch(began + distance/speed*part),
+		}
 		for i, at := range points {
 			id := float64(i)
 			p.TouchPoints = append(p.TouchPoints, &input.TouchPoint{X: at.x, Y: at.y, ID: &id})
@@ -47,7 +51,10 @@ func TestListsScrollWithMomentum(t *testing.T) {
 				t.Helper()
 				before := b.waitForControl(row)
 				do()
-				b.waitFor("the list has moved", func() bool { now, ok := b.findControl(row); return ok && before.y-now.y >= least })
+				b.waitFor("the list has moved", func() bool {
+					now, ok := b.findControl(row)
+					return ok && before.y-now.y >= least
+				})
 				b.waitUntilScreenIsStable()
 				return int(before.y - b.waitForControl(row).y)
 			}
@@ -58,7 +65,8 @@ func TestListsScrollWithMomentum(t *testing.T) {
 				b.touchPaths(25*time.Millisecond, linePoints(from, end, 6), linePoints(end, point{end.x + 3, end.y + 2}, 3))
 			})
 			stopped := short >= 0 && float64(short) <= float64(far)*0.9
-			t.Logf("a finger moved %.0f px; the list scrolled %d px when dragged, %d when flung, %d when stopped", distance, slow, far, short)
+			t.Logf("a finger moved %.0f px; the list scrolled %d px when dragged, %d when flung, %d when stopped",
+				distance, slow, far, short)
 			b.saveScreenshot("glide-" + name)
 			if slow < distance*0.6 || slow > distance*1.2 {
 				t.Errorf("a slow drag scrolled %d px, want about %.0f", slow, distance)

@@ -128,7 +128,10 @@ func (srv *testServer) start(program string, extraArgs []string) {
 	srv.serve(program, extraArgs)
 	srv.proxy = startProxy(srv.t, strings.TrimPrefix(srv.url, "https://"))
 	srv.proxyURL = "https://" + srv.proxy.Addr().String()
-	srv.http = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}}
+	srv.http = &http.Client{
+		Timeout:   time.Minute,
+		Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))},
+	}
 	srv.t.Cleanup(srv.http.CloseIdleConnections)
 }
 
@@ -255,7 +258,12 @@ func (srv *testServer) signInAs(role string) {
 	srv.t.Helper()
 	p := srv.personWithRole(role)
 	var s protocol.Session
-	srv.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: srv.clientID, Name: "test"}}, &s)
+	srv.call(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: srv.clientID, Name: "test"}},
+		&s,
+	)
 	srv.sessionToken = s.Token
 	var all protocol.Meetings
 	srv.call("GET", "/v1/meetings", nil, &all)
@@ -276,7 +284,12 @@ func (srv *testServer) sendAsChair(commands ...meeting.Command) {
 		if err != nil {
 			srv.t.Fatal(err)
 		}
-		srv.call("POST", "/v1/meetings/"+srv.meetingID+"/commands", protocol.CommandRequest{Client: srv.clientID, Command: uuid.NewString(), Body: body}, nil)
+		srv.call(
+			"POST",
+			"/v1/meetings/"+srv.meetingID+"/commands",
+			protocol.CommandRequest{Client: srv.clientID, Command: uuid.NewString(), Body: body},
+			nil,
+		)
 	}
 }
 
@@ -307,8 +320,12 @@ func (srv *testServer) openMeeting() {
 	srv.item = s.Agenda[0]
 	d := s.Contents[srv.item].Documents[0]
 	srv.presentedPage = meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1}
-	srv.sendAsChair(meeting.OpenSitting{}, meeting.SetItemState{Item: srv.item, To: meeting.Running},
-		meeting.GivePresenter{Item: srv.item, To: meeting.PersonID(srv.personWithRole("chair").ID)}, meeting.ShowPage{Item: srv.item, PageRef: srv.presentedPage})
+	srv.sendAsChair(
+		meeting.OpenSitting{},
+		meeting.SetItemState{Item: srv.item, To: meeting.Running},
+		meeting.GivePresenter{Item: srv.item, To: meeting.PersonID(srv.personWithRole("chair").ID)},
+		meeting.ShowPage{Item: srv.item, PageRef: srv.presentedPage},
+	)
 }
 
 // attachPDF uploads a file, adds it to an agenda item, and returns its hash.
@@ -350,7 +367,13 @@ func (srv *testServer) renderPage(page, width int) image.Image {
 	var data []byte
 	for _, d := range s.Contents[srv.item].Documents {
 		if d.ID == srv.presentedPage.Document {
-			srv.call("GET", "/v1/meetings/"+srv.meetingID+"/items/"+string(srv.item)+"/documents/"+d.LatestVersion().Hash+"/pages/"+strconv.Itoa(page)+"?width="+strconv.Itoa(width), nil, &data)
+			srv.call(
+				"GET",
+				"/v1/meetings/"+srv.meetingID+"/items/"+string(srv.item)+"/documents/"+d.LatestVersion().Hash+"/pages/"+
+					strconv.Itoa(page)+"?width="+strconv.Itoa(width),
+				nil,
+				&data,
+			)
 		}
 	}
 	img, _, err := image.Decode(bytes.NewReader(data))

@@ -28,8 +28,14 @@ func (srv *testServer) withSession(token string, f func()) {
 func (srv *testServer) chooseLevel2() {
 	srv.t.Helper()
 	p := srv.personWithRole("secretary")
-	signIn := protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "office"}, DeviceKey: "key-of-office",
-		SecondFactor: true, NewPIN: "mùa xuân 4938"}
+	signIn := protocol.SignInRequest{
+		Person:       p.ID,
+		PIN:          p.PIN,
+		Device:       protocol.Device{ID: "office"},
+		DeviceKey:    "key-of-office",
+		SecondFactor: true,
+		NewPIN:       "mùa xuân 4938",
+	}
 	body, err := json.Marshal(signIn)
 	check(srv.t, err)
 	request, err := http.NewRequestWithContext(srv.t.Context(), http.MethodPost, srv.url+"/v1/sessions", bytes.NewReader(body))
@@ -153,7 +159,9 @@ func TestStartFollowsTheRulesOfTheShownDocument(t *testing.T) {
 	b.waitUntilScreenIsStable()
 	clean := b.screenshot()
 	setRules(meeting.Handling{Watermark: true})
-	b.waitFor("the confidential image is loaded", func() bool { return eval[bool](b, `!!`+inPages(".sheet[data-confidential]")+`?.naturalWidth`) })
+	b.waitFor("the confidential image is loaded", func() bool {
+		return eval[bool](b, `!!`+inPages(".sheet[data-confidential]")+`?.naturalWidth`)
+	})
 	b.waitUntilScreenIsStable()
 	b.saveScreenshot("start-watermark")
 	if n := countChangedPixels(clean, b.screenshot(), clean.Bounds(), 8); n < 1000 {

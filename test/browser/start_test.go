@@ -228,7 +228,10 @@ func (b *browserTab) reloadWithoutProgram() (showsLastPage bool) {
 // hide tells the page that its tab is hidden, and reports whether a picture of the page is then stored.
 func (b *browserTab) hide() (hasPicture bool) {
 	b.t.Helper()
-	eval[int](b, `Object.defineProperty(document, "hidden", {value: true, configurable: true}), document.dispatchEvent(new Event("visibilitychange")), 0`)
+	eval[int](
+		b,
+		`Object.defineProperty(document, "hidden", {value: true, configurable: true}), document.dispatchEvent(new Event("visibilitychange")), 0`,
+	)
 	return b.hasStoredPicture()
 }
 
@@ -274,7 +277,11 @@ func TestLastPageIsShownAtOnceAfterAReload(t *testing.T) {
 		t.Fatal("a hidden tab stores no picture")
 	}
 	h.sessionToken = h.signInOverAPI(h.personWithRole("secretary"))
-	h.sendAsChair(meeting.SetDocumentHandling{Item: h.item, Document: h.presentedPage.Document, Handling: meeting.Handling{Watermark: true}})
+	h.sendAsChair(meeting.SetDocumentHandling{
+		Item:     h.item,
+		Document: h.presentedPage.Document,
+		Handling: meeting.Handling{Watermark: true},
+	})
 	b.waitFor("the picture of a document that became confidential is deleted", func() bool { return !b.hasStoredPicture() })
 	b.waitUntilScreenIsStable()
 	if b.hide() || b.reloadWithoutProgram() {
@@ -421,7 +428,9 @@ func TestStartUsesTheLanguageAndThemeOfTheClient(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), phone.lowDPI())
 	b.addInitScript(holdProgramScript)
 	callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: b.userAgent, AcceptLanguage: "en"})
-	callCDP(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: "dark"}}})
+	callCDP(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+		Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: "dark"}},
+	})
 	expect := func(query, title, loading, background string) {
 		t.Helper()
 		b.navigate(h.proxyURL + "/" + query)

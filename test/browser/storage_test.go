@@ -56,7 +56,12 @@ func fetchTestHandler() http.Handler {
 		if c, err := r.Cookie("who"); err == nil {
 			cookie = c.Value
 		}
-		_ = json.NewEncoder(w).Encode(map[string]string{"Method": r.Method, "Header": r.Header.Get("X-Header"), "Cookie": cookie, "Body": string(body)})
+		_ = json.NewEncoder(w).Encode(map[string]string{
+			"Method": r.Method,
+			"Header": r.Header.Get("X-Header"),
+			"Cookie": cookie,
+			"Body":   string(body),
+		})
 	})
 	mux.HandleFunc("/large", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Length", "5000000")
@@ -99,7 +104,10 @@ func runPackageTestsInBrowser(t *testing.T, pkgPath string, fallback http.Handle
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, data := range map[string][]byte{"wasm_exec.js": run, "index.html": []byte(strings.Replace(testPage, "ARGUMENTS", string(output), 1))} {
+	for name, data := range map[string][]byte{
+		"wasm_exec.js": run,
+		"index.html":   []byte(strings.Replace(testPage, "ARGUMENTS", string(output), 1)),
+	} {
 		if err := os.WriteFile(filepath.Join(folder, name), data, 0o600); err != nil {
 			t.Fatal(err)
 		}

@@ -43,10 +43,14 @@ func (c *choice) has(names ...string) bool {
 
 // Flags of BenchmarkTablet. See docs/dev/tablet-benchmark.md.
 var (
-	programsFlag  = flag.String("programs", "", "`folder` with phonghop-server and phonghop; without it BenchmarkTablet is skipped")
-	devicesFlag   = newChoice("devices", "emulated devices", "landscape", "portrait", "phone")
-	subjectsFlag  = newChoice("subjects", "measured programs", string(ours), string(pdfjs))
-	rowsFlag      = newChoice("rows", "measurements", slices.Concat(browserRows, []string{"native", "room"}, slices.Sorted(maps.Keys(separateRows())))...)
+	programsFlag = flag.String("programs", "", "`folder` with phonghop-server and phonghop; without it BenchmarkTablet is skipped")
+	devicesFlag  = newChoice("devices", "emulated devices", "landscape", "portrait", "phone")
+	subjectsFlag = newChoice("subjects", "measured programs", string(ours), string(pdfjs))
+	rowsFlag     = newChoice(
+		"rows",
+		"measurements",
+		slices.Concat(browserRows, []string{"native", "room"}, slices.Sorted(maps.Keys(separateRows())))...,
+	)
 	slowdownsFlag = newChoice("slowdowns", "CPU throttling rates", "1", "4")
 	stepsFlag     = flag.Int("steps", 5, "page turns or jumps per median")
 	pagesFlag     = flag.Int("pages", 300, "pages to read before memory is measured")
@@ -147,7 +151,8 @@ func BenchmarkTablet(b *testing.B) {
 	fmt.Printf("\nMeasured on %s in %.0f minutes, on %d cores with a load of %s at the start, with %s and pdf.js %s.\n",
 		time.Now().Format(time.DateOnly), time.Since(processStart).Minutes(), runtime.NumCPU(), load,
 		strings.TrimSpace(string(runShell(b, `"$1" --version 2>/dev/null | cut -d' ' -f1,2`, chromiumPath(b)))), pdfjsVersion)
-	fmt.Printf("The pack has %d pages in %d PDFs of %.1f MB. Memory is measured after %d pages.\n", pages, len(fixtures.Pack), float64(bytes)/1e6, *pagesFlag)
+	fmt.Printf("The pack has %d pages in %d PDFs of %.1f MB. Memory is measured after %d pages.\n",
+		pages, len(fixtures.Pack), float64(bytes)/1e6, *pagesFlag)
 	fmt.Println(`"main" is the CPU time of the main thread, to which the targets apply, and "all" that of all threads of the tab.`)
 	for _, t := range tb.tables {
 		fmt.Print(t.markdown())
@@ -190,7 +195,8 @@ func (tb *tabletBench) measureSubject(b *testing.B, s subject, binDir string) {
 	}
 	if srv != nil && rowsFlag.has("room") && downloads != nil {
 		run("room", func(b *testing.B) {
-			measureRoom(b, srv, downloads, s, tb.table(fmt.Sprintf("%d devices behind one link of %d Mbit/s", roomDevices, roomBitsPerSecond/1_000_000)))
+			measureRoom(b, srv, downloads, s, tb.table(fmt.Sprintf("%d devices behind one link of %d Mbit/s",
+				roomDevices, roomBitsPerSecond/1_000_000)))
 		})
 	}
 }

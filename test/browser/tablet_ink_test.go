@@ -72,7 +72,10 @@ func (b *browserTab) handwritingPoint(i int, top float64) point {
 		along = pointsPerLine - along
 	}
 	width := float64(b.width)
-	return point{width*0.1 + width*0.55*along/pointsPerLine + 12*math.Cos(float64(i)/3), top + 50*float64(i)/pointsPerLine + 16*math.Sin(float64(i)/3)}
+	return point{
+		width*0.1 + width*0.55*along/pointsPerLine + 12*math.Cos(float64(i)/3),
+		top + 50*float64(i)/pointsPerLine + 16*math.Sin(float64(i)/3),
+	}
 }
 
 // write puts the pen down and sends points at the pen's rate, without waiting for the page. It returns when each was sent.
@@ -88,9 +91,16 @@ func (b *browserTab) write(points int, top float64) (sent []time.Time) {
 		started := make(chan struct{})
 		go func() {
 			close(started)
-			_, err := chromedp.Call(b.ctx, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: input.DispatchMouseEventTypeMouseMoved,
-				X: at.x, Y: at.y, Force: 0.5 + 0.3*math.Sin(float64(i)/20), Button: input.MouseButtonLeft, Buttons: 1, PointerType: input.DispatchMouseEventPointerTypePen,
-				Timestamp: input.TimeSinceEpoch(due.UnixMicro()) / 1e6})
+			_, err := chromedp.Call(b.ctx, input.DispatchMouseEvent, input.DispatchMouseEventParams{
+				Type:        input.DispatchMouseEventTypeMouseMoved,
+				X:           at.x,
+				Y:           at.y,
+				Force:       0.5 + 0.3*math.Sin(float64(i)/20),
+				Button:      input.MouseButtonLeft,
+				Buttons:     1,
+				PointerType: input.DispatchMouseEventPointerTypePen,
+				Timestamp:   input.TimeSinceEpoch(due.UnixMicro()) / 1e6,
+			})
 			results <- err
 		}()
 		<-started
@@ -134,9 +144,20 @@ func (srv *testServer) annotate(pageNumber, count int) {
 		var points []ink.Point
 		for j := range 24 {
 			turn := float64(j)/2 + float64(i)
-			points = append(points, ink.Point{X: x + 0.7*float64(j) + 3*math.Cos(turn), Y: y + 6*math.Sin(turn), Millis: 8 * j, Pressure: 0.5 + 0.2*math.Sin(turn)})
+			points = append(points, ink.Point{
+				X:        x + 0.7*float64(j) + 3*math.Cos(turn),
+				Y:        y + 6*math.Sin(turn),
+				Millis:   8 * j,
+				Pressure: 0.5 + 0.2*math.Sin(turn),
+			})
 		}
-		s := ink.Stroke{ID: fmt.Sprintf("p%d-%d", pageNumber, i), Page: pageNumber, Version: srv.presentedPage.Version, Tool: ink.Pen, Colour: i % 2}
+		s := ink.Stroke{
+			ID:      fmt.Sprintf("p%d-%d", pageNumber, i),
+			Page:    pageNumber,
+			Version: srv.presentedPage.Version,
+			Tool:    ink.Pen,
+			Colour:  i % 2,
+		}
 		if i%40 == 39 {
 			s.Tool = ink.Highlighter
 		}

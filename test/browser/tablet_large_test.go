@@ -30,7 +30,13 @@ const (
 )
 
 var (
-	rowOpenLarge    = &row{"The secretary opens a meeting of 528, its participants and its roll call, ms (main / all)", smallMeeting, true, 3, 0}
+	rowOpenLarge = &row{
+		"The secretary opens a meeting of 528, its participants and its roll call, ms (main / all)",
+		smallMeeting,
+		true,
+		3,
+		0,
+	}
 	rowIdleLarge    = &row{"CPU per idle minute with that roll call open, ms (main / all)", smallMeeting, true, 1.5, 0}
 	rowCheckInLarge = &row{"One check-in with that roll call open, ms (main / all)", smallMeeting, true, 1.5, 0}
 )
@@ -42,7 +48,12 @@ func (tb *tabletBench) measureLargeMeeting(b *testing.B, binDir string) {
 		for _, s := range []subject{ours, smallMeeting} {
 			b.Run(fmt.Sprintf("%s %vx", s, slowdown), func(b *testing.B) {
 				size := map[subject]int{ours: largeMeetingSize, smallMeeting: smallMeetingSize}[s]
-				r := &readerBench{tabletBench: tb, subject: s, deviceName: devicesFlag.selected[0], srv: startServerWithPeople(b, binDir, size)}
+				r := &readerBench{
+					tabletBench: tb,
+					subject:     s,
+					deviceName:  devicesFlag.selected[0],
+					srv:         startServerWithPeople(b, binDir, size),
+				}
 				r.meter = newMeter(newTab(b, startFullBrowser(b, r.srv), benchDevices[r.deviceName]))
 				r.setSessionCookie(r.srv.personWithRole("secretary"))
 				r.visit(r.srv.proxyURL + "/?desk")
@@ -100,7 +111,9 @@ func (r *readerBench) measureCheckIns() {
 		}
 	})
 	present := fmt.Sprint(r.srv.meetingState().Quorum(poll.Rule{}).Present, "/")
-	r.waitFor("the roll call counts "+present, func() bool { return strings.Contains(eval[string](r.browserTab, `mirror.textContent`), present) })
+	r.waitFor("the roll call counts "+present, func() bool {
+		return strings.Contains(eval[string](r.browserTab, `mirror.textContent`), present)
+	})
 	r.saveScreenshot("roll-call-" + string(r.subject))
 	r.report(rowCheckInLarge, recorded.medianCost(spans)[1:]...)
 }
@@ -162,8 +175,12 @@ func (srv *testServer) growMeeting(size int) {
 	middle := []string{"Văn", "Thị", "Hữu", "Thị Ngọc", "Quốc", "Minh", "Thanh", "Đức"}
 	given := []string{"Ánh", "Bảo", "Cường", "Dũng", "Hưởng", "Khôi", "Liên", "Nguyệt", "Phương", "Thắng", "Yến"}
 	for n := len(srv.meetingState().People); n < size; n++ {
-		p := roster.Person{ID: roster.PersonID(fmt.Sprint("member-", n)), Order: 500, Position: fmt.Sprint("Chủ tịch Ủy ban nhân dân phường ", n),
-			Name: family[n%len(family)] + " " + middle[n%len(middle)] + " " + given[n%len(given)]}
+		p := roster.Person{
+			ID:       roster.PersonID(fmt.Sprint("member-", n)),
+			Order:    500,
+			Position: fmt.Sprint("Chủ tịch Ủy ban nhân dân phường ", n),
+			Name:     family[n%len(family)] + " " + middle[n%len(middle)] + " " + given[n%len(given)],
+		}
 		srv.call("POST", "/v1/people", protocol.CreatePersonRequest{Person: p, PIN: "739182"}, nil)
 		srv.sendAsChair(meeting.SetParticipant{Participant: meeting.Participant{Person: p.ID, Member: true}})
 	}

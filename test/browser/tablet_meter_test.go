@@ -292,8 +292,12 @@ func TestRecordingCost(t *testing.T) {
 		return traceEvent{thread: at, Name: taskEventNames[0], Phase: "X", TimestampMicros: from, DurationMicros: wall, CPUMicros: cpu}
 	}
 	r := newRecording([]traceEvent{
-		task(gpu, 1000, 9000, 9000), {thread: main, Name: eventTimeStamp, Phase: "I", TimestampMicros: 1000},
-		task(main, 0, 900, 900), task(main, 2000, 4000, 3000), task(worker, 7000, 8000, 4000), {thread: main, Name: "TimerFire", Phase: "X"},
+		task(gpu, 1000, 9000, 9000),
+		{thread: main, Name: eventTimeStamp, Phase: "I", TimestampMicros: 1000},
+		task(main, 0, 900, 900),
+		task(main, 2000, 4000, 3000),
+		task(worker, 7000, 8000, 4000),
+		{thread: main, Name: "TimerFire", Phase: "X"},
 	}, 501_000)
 	r.slowdown = 4
 	// Half of the worker's task lies in the span.

@@ -58,7 +58,14 @@ func startNativeClient(b *testing.B, srv *testServer, binDir string) *nativeClie
 	p := srv.personWithRole("delegate")
 	c.Window = &harness.Window{Screen: screen}
 	c.Client, err = c.env.Start("native", filepath.Join(binDir, "phonghop"),
-		[]string{"--server", strings.Replace(srv.joinURL(), srv.url, srv.proxyURL, 1), "--as", p.ID, "--data", filepath.Join(c.env.Dir, "data")},
+		[]string{
+			"--server",
+			strings.Replace(srv.joinURL(), srv.url, srv.proxyURL, 1),
+			"--as",
+			p.ID,
+			"--data",
+			filepath.Join(c.env.Dir, "data"),
+		},
 		append(screen.Env(), "PHONGHOP_PIN="+p.PIN, "PHONGHOP_DENSITY=touch", "FYNE_SCALE=2", "LP_NUM_THREADS=0",
 			"XDG_CONFIG_HOME="+filepath.Join(c.env.Dir, "config")))
 	check(b, err)

@@ -95,7 +95,13 @@ func (r *readerBench) setSessionCookie(p person) {
 		r.t.Fatalf("sign in: %s without a cookie", resp.Status)
 	}
 	for _, c := range resp.Cookies() {
-		callCDP(r.browserTab, network.SetCookie, network.SetCookieParams{Name: c.Name, Value: c.Value, URL: r.srv.proxyURL, Path: c.Path, Secure: new(true)})
+		callCDP(r.browserTab, network.SetCookie, network.SetCookieParams{
+			Name:   c.Name,
+			Value:  c.Value,
+			URL:    r.srv.proxyURL,
+			Path:   c.Path,
+			Secure: new(true),
+		})
 	}
 }
 
@@ -132,7 +138,12 @@ func (r *readerBench) waitForPack(documents []fixtures.PackDocument) []documentR
 		requests, pending := r.traffic()
 		if len(requests) > count {
 			if len(requests)/200 > count/200 {
-				progress("%s has made %d requests, the last for %s", r.subject.title(), len(requests), path.Base(requests[len(requests)-1].path))
+				progress(
+					"%s has made %d requests, the last for %s",
+					r.subject.title(),
+					len(requests),
+					path.Base(requests[len(requests)-1].path),
+				)
 			}
 			count = len(requests)
 			lastRequest = time.Now()

@@ -39,7 +39,12 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 	for i := range roomDevices {
 		p := delegates[i%len(delegates)]
 		var session protocol.Session
-		srv.call("POST", "/v1/sessions", protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "room-" + strconv.Itoa(i)}}, &session)
+		srv.call(
+			"POST",
+			"/v1/sessions",
+			protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "room-" + strconv.Itoa(i)}},
+			&session,
+		)
 		tokens = append(tokens, session.Token)
 		srv.followPresenter(ctx, session.Token, turned)
 	}
@@ -90,7 +95,11 @@ func (srv *testServer) measureTurnDelay(page int, turned <-chan struct{}) float6
 func (srv *testServer) followPresenter(ctx context.Context, token string, turned chan<- struct{}) {
 	srv.t.Helper()
 	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), EnableCompression: true}
-	ws, resp, err := dialer.DialContext(ctx, strings.Replace(srv.proxyURL, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + token}})
+	ws, resp, err := dialer.DialContext(
+		ctx,
+		strings.Replace(srv.proxyURL, "https:", "wss:", 1)+"/v1/socket",
+		http.Header{"Authorization": {"Bearer " + token}},
+	)
 	check(srv.t, err)
 	context.AfterFunc(ctx, func() {
 		_ = resp.Body.Close()
@@ -98,7 +107,10 @@ func (srv *testServer) followPresenter(ctx context.Context, token string, turned
 	})
 	stream := protocol.ItemStream(srv.meetingID, string(srv.item))
 	check(srv.t, ws.WriteJSON(protocol.Message{
-		Type: protocol.TypeHello, Version: protocol.Version, ClientID: uuid.NewString(), Program: "test",
+		Type:            protocol.TypeHello,
+		Version:         protocol.Version,
+		ClientID:        uuid.NewString(),
+		Program:         "test",
 		StreamPositions: []protocol.Position{{Stream: protocol.MeetingStream(srv.meetingID)}, {Stream: stream}},
 	}))
 	for m := (protocol.Message{}); m.Type != protocol.TypeStream || m.Stream != stream; {

@@ -88,7 +88,8 @@ func visitFirstTime(b *testing.B, srv *testServer, s subject, d device, slowdown
 	millis = map[*row]float64{rowUntilNames: until(card)}
 	eval[int](tab, card+`.click(), 0`)
 	until(inPages("#sign-in button"))
-	eval[int](tab, fmt.Sprintf(`%s?.click(), %s.value = %q, %s.click(), 0`, inPages("[value=personal]"), inPages("#pin"), member.PIN, inPages("#sign-in button")))
+	eval[int](tab, fmt.Sprintf(`%s?.click(), %s.value = %q, %s.click(), 0`,
+		inPages("[value=personal]"), inPages("#pin"), member.PIN, inPages("#sign-in button")))
 	if s == scriptFreePages {
 		until(inPages("[data-now]"))
 		eval[int](tab, `location.assign(`+inPages("[data-now]")+`.dataset.now), 0`)

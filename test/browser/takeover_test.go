@@ -15,7 +15,11 @@ func (srv *testServer) waitInHTML(t *testing.T, d device, member person) *browse
 	b.addInitScript(holdProgramScript)
 	b.navigate(srv.proxyURL + "/")
 	b.waitForHTML("#names", member.Name)
-	at := eval[[]float64](b, `(e => (e.scrollIntoView({block: "center"}), (r => [r.x + 90, r.y + 30])(e.getBoundingClientRect())))(`+inPages(`a[href$="person=`+member.ID+`"]`)+`)`)
+	at := eval[[]float64](
+		b,
+		`(e => (e.scrollIntoView({block: "center"}), (r => [r.x + 90, r.y + 30])(e.getBoundingClientRect())))(`+
+			inPages(`a[href$="person=`+member.ID+`"]`)+`)`,
+	)
 	b.penTap(point{at[0], at[1]}, point{at[0] + 9, at[1] + 5})
 	b.waitFor("the pen's tap opens the sign-in", func() bool { return eval[bool](b, `!!`+inPages("#pin")) })
 	b.signInOnPages(member, member.PIN, "personal")
@@ -87,7 +91,10 @@ func TestHTMLPageStaysDuringAnOutageAtTheTakeover(t *testing.T) {
 	all := h.renderReferencePages()
 	b := h.waitInHTML(t, landscapeTablet, h.personWithRole("delegate"))
 	b.waitForSheet(1)
-	eval[int](b, `(real => { Go.prototype.run = function (program) { return new Promise(run => { window.runProgram = run }).then(() => real.call(this, program)) } })(Go.prototype.run), releaseProgram(), 0`)
+	eval[int](
+		b,
+		`(real => { Go.prototype.run = function (program) { return new Promise(run => { window.runProgram = run }).then(() => real.call(this, program)) } })(Go.prototype.run), releaseProgram(), 0`,
+	)
 	b.waitFor("the program is loaded", func() bool { return eval[bool](b, `!!window.runProgram`) })
 	h.proxy.setDisconnected(true)
 	eval[int](b, `runProgram(), 0`)

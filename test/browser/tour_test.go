@@ -77,7 +77,10 @@ func (b *browserTab) voteAndCloseResult(h *testServer, vote meeting.VoteID) {
 	b.t.Helper()
 	b.voteYes("tour-"+string(vote), func() bool { return h.ballotCount(vote) == 1 })
 	h.sendAsChair(meeting.CloseVote{Item: h.item, Vote: vote})
-	find := func() meeting.Voting { v, _ := h.meetingState().Contents[h.item].FindVote(vote); return v }
+	find := func() meeting.Voting {
+		v, _ := h.meetingState().Contents[h.item].FindVote(vote)
+		return v
+	}
 	b.waitFor("the vote is tallied", func() bool { return find().State == meeting.Tallied })
 	h.sendAsChair(meeting.AnnounceVote{Item: h.item, Vote: vote})
 	if result := find().Result; result.For != 1 {

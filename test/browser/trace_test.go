@@ -69,7 +69,8 @@ func (b *browserTab) trace(categories, eventNames []string, do func()) []traceEv
 	callCDP(b, tracing.Start, tracing.StartParams{
 		TransferMode: tracing.StartTransferModeReportEvents,
 		TraceConfig: &tracing.TraceConfig{
-			IncludedCategories: append([]string{"devtools.timeline"}, categories...), ExcludedCategories: []string{"*"},
+			IncludedCategories: append([]string{"devtools.timeline"}, categories...),
+			ExcludedCategories: []string{"*"},
 		},
 	})
 	do()

@@ -136,7 +136,10 @@ func (b *browserTab) clientURL() string {
 // clientCacheNames lists the browser's caches of client files, one per version.
 func (b *browserTab) clientCacheNames() []string {
 	b.t.Helper()
-	eval[int](b, `(() => { window.kept = null; caches.keys().then(all => { window.kept = all.filter(n => n.startsWith("phonghop-client-")) }); return 0 })()`)
+	eval[int](
+		b,
+		`(() => { window.kept = null; caches.keys().then(all => { window.kept = all.filter(n => n.startsWith("phonghop-client-")) }); return 0 })()`,
+	)
 	b.waitFor("the cache names are listed", func() bool { return eval[bool](b, `!!window.kept`) })
 	return eval[[]string](b, `window.kept`)
 }
@@ -280,7 +283,10 @@ func TestStaleClientCachesAreDeleted(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.waitUntilReadyForOffline()
 	b.reload() // now controlled by the service worker
-	eval[int](b, `(() => { window.planted = false; caches.open("phonghop-client-earlier").then(() => { window.planted = true }); return 0 })()`)
+	eval[int](
+		b,
+		`(() => { window.planted = false; caches.open("phonghop-client-earlier").then(() => { window.planted = true }); return 0 })()`,
+	)
 	b.waitFor("the stale cache is created", func() bool { return eval[bool](b, `window.planted`) })
 	if sets := b.clientCacheNames(); len(sets) != 2 {
 		t.Fatalf("unexpected client caches: %v", sets)

@@ -88,9 +88,21 @@ func buildServerWithEmptyClient(b *testing.B) (program string) {
 	b.Helper()
 	wasm := filepath.Join(b.TempDir(), "empty.wasm")
 	folder := b.TempDir()
-	build := exec.Command("go", "build", "-trimpath", "-tags", "no_emoji,no_metadata", "-ldflags", "-s -w", "-o", wasm, "./testdata/empty") //nolint:gosec // a fixed program
+	build := exec.Command(
+		"go", "build", "-trimpath", "-tags", "no_emoji,no_metadata", "-ldflags", "-s -w", "-o", wasm,
+		"./testdata/empty",
+	) //nolint:gosec // a fixed program
 	build.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "GOOS=js", "GOARCH=wasm")
-	pack := exec.Command("go", "run", "../../packaging/browser", "-quality", "5", wasm, filepath.Join(webClientDir, "wasm_exec.js"), folder) //nolint:gosec // likewise
+	pack := exec.Command(
+		"go",
+		"run",
+		"../../packaging/browser",
+		"-quality",
+		"5",
+		wasm,
+		filepath.Join(webClientDir, "wasm_exec.js"),
+		folder,
+	) //nolint:gosec // likewise
 	for _, cmd := range []*exec.Cmd{build, pack} {
 		if out, err := cmd.CombinedOutput(); err != nil {
 			b.Fatalf("%s: %v\n%s", cmd, err, out)

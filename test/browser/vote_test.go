@@ -57,7 +57,11 @@ func (srv *testServer) markAllPresent() {
 func (srv *testServer) openVote(vote meeting.VoteID, electors []person) {
 	srv.t.Helper()
 	srv.markAllPresent()
-	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: srv.newTestVotePlan(electors)}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})
+	srv.sendAsChair(
+		meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: srv.newTestVotePlan(electors)},
+		meeting.PoseVote{Item: srv.item, Vote: vote},
+		meeting.OpenVote{Item: srv.item, Vote: vote},
+	)
 	v, _ := srv.meetingState().Contents[srv.item].FindVote(vote)
 	if v.State != meeting.AcceptingBallots || len(v.Roll.Voters) != len(electors) {
 		srv.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)

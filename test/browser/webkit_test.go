@@ -56,7 +56,11 @@ func (w *webkit) call(ctx context.Context, method, path string, reqBody, respBod
 // miniBrowserPath returns the path of WebKitGTK's browser or skips the test.
 func miniBrowserPath(t testing.TB) string {
 	t.Helper()
-	for _, pattern := range []string{"/usr/lib/*/webkit2gtk-4.1/MiniBrowser", "/usr/lib/*/webkit*gtk-*/MiniBrowser", "/usr/libexec/webkit*gtk-*/MiniBrowser"} {
+	for _, pattern := range []string{
+		"/usr/lib/*/webkit2gtk-4.1/MiniBrowser",
+		"/usr/lib/*/webkit*gtk-*/MiniBrowser",
+		"/usr/libexec/webkit*gtk-*/MiniBrowser",
+	} {
 		if found, err := filepath.Glob(pattern); err == nil && len(found) > 0 {
 			return found[0]
 		}
@@ -87,8 +91,11 @@ func newWebKitTab(t testing.TB, d device) *browserTab {
 	var made struct{ SessionID string }
 	b.runDriver("open a window", func(ctx context.Context) error {
 		return w.call(ctx, "POST", "/session", map[string]any{"capabilities": map[string]any{"alwaysMatch": map[string]any{
-			"acceptInsecureCerts":      true,
-			"webkitgtk:browserOptions": map[string]any{"binary": program, "args": []string{"--automation", "--geometry=" + fmt.Sprintf("%dx%d", d.width, d.height)}},
+			"acceptInsecureCerts": true,
+			"webkitgtk:browserOptions": map[string]any{
+				"binary": program,
+				"args":   []string{"--automation", "--geometry=" + fmt.Sprintf("%dx%d", d.width, d.height)},
+			},
 		}}}, &made)
 	})
 	w.sessionURL += "/session/" + made.SessionID
@@ -102,7 +109,13 @@ func (w *webkit) navigate(ctx context.Context, url string) error {
 
 func (w *webkit) evaluate(ctx context.Context, expression string) (json.RawMessage, error) {
 	var out string
-	err := w.call(ctx, "POST", "/execute/sync", map[string]any{"script": "return JSON.stringify((" + expression + "))", "args": []any{}}, &out)
+	err := w.call(
+		ctx,
+		"POST",
+		"/execute/sync",
+		map[string]any{"script": "return JSON.stringify((" + expression + "))", "args": []any{}},
+		&out,
+	)
 	return json.RawMessage(out), err
 }
 
@@ -123,7 +136,9 @@ func (w *webkit) touch(ctx context.Context, kind input.DispatchTouchEventType, a
 }
 
 func (w *webkit) performGesture(ctx context.Context, steps []map[string]any) error {
-	return w.performActions(ctx, []any{inputSource("pointer", "mouse", map[string]any{"parameters": map[string]any{"pointerType": "mouse"}}, steps...)})
+	return w.performActions(ctx, []any{
+		inputSource("pointer", "mouse", map[string]any{"parameters": map[string]any{"pointerType": "mouse"}}, steps...),
+	})
 }
 
 func (w *webkit) pressKeys(ctx context.Context, keys string) error {

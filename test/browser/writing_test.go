@@ -91,7 +91,10 @@ func (u penUser) checkUnderliningDoesNotTurn() {
 
 func (u penUser) checkWritingPausesFollowing() {
 	back := button("reader.back_to_presenter", "3")
-	u.underline(250, 2, func() { u.server.presentPage(3); u.waitForControl(back) })
+	u.underline(250, 2, func() {
+		u.server.presentPage(3)
+		u.waitForControl(back)
+	})
 	u.underline(300, 2, nil)
 	u.saveScreenshot("pen-paused")
 	u.tapAndExpect(back, pageRegion(3))

@@ -99,7 +99,9 @@ func (r *Client) Call(ctx context.Context, method, path string, reqBody, respBod
 func (r *Client) SignIn(ctx context.Context, p Person) error {
 	var s protocol.Session
 	err := r.Call(ctx, http.MethodPost, "/v1/sessions", protocol.SignInRequest{
-		Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: uuid.NewString(), Name: programName},
+		Person: p.ID,
+		PIN:    p.PIN,
+		Device: protocol.Device{ID: uuid.NewString(), Name: programName},
 	}, &s)
 	r.sessionToken = s.Token
 	return err
@@ -146,7 +148,9 @@ func (r *Client) SendCommand(ctx context.Context, meetingID string, c meeting.Co
 		return err
 	}
 	err = r.Call(ctx, http.MethodPost, "/v1/meetings/"+meetingID+"/commands", protocol.CommandRequest{
-		Client: r.clientID, Command: uuid.NewString(), Body: body,
+		Client:  r.clientID,
+		Command: uuid.NewString(),
+		Body:    body,
 	}, nil)
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.Kind(), err)
@@ -193,7 +197,13 @@ func (r *Client) dial(ctx context.Context, streams ...protocol.Position) (*webso
 	if err != nil {
 		return nil, fmt.Errorf("socket: %w", err)
 	}
-	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: r.clientID, Program: programName, StreamPositions: streams}
+	hello := protocol.Message{
+		Type:            protocol.TypeHello,
+		Version:         protocol.Version,
+		ClientID:        r.clientID,
+		Program:         programName,
+		StreamPositions: streams,
+	}
 	if err := ws.WriteJSON(hello); err != nil {
 		return nil, fmt.Errorf("socket: %w", errors.Join(err, ws.Close()))
 	}
@@ -209,7 +219,12 @@ func (r *Client) SendOverSocket(ctx context.Context, stream string, command []by
 	}
 	defer func() { _ = ws.Close() }()
 	err = errors.Join(ws.SetReadDeadline(time.Now().Add(r.http.Timeout)),
-		ws.WriteJSON(protocol.Message{Type: protocol.TypeCommand, Stream: stream, Command: uuid.NewString(), Body: command}))
+		ws.WriteJSON(protocol.Message{
+			Type:    protocol.TypeCommand,
+			Stream:  stream,
+			Command: uuid.NewString(),
+			Body:    command,
+		}))
 	for err == nil {
 		var m protocol.Message
 		switch err = ws.ReadJSON(&m); m.Type {

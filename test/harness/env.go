@@ -79,7 +79,11 @@ func (s WindowSpec) densityVariable() string {
 func (h *Env) CreateSampleData(ctx context.Context, extraArgs ...string) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*h.StepTimeout)
 	defer cancel()
-	cmd := command(ctx, filepath.Join(h.BinDir, "phonghop-server"), append([]string{"demo", "--data", h.DataDir(), "--json"}, extraArgs...)...)
+	cmd := command(
+		ctx,
+		filepath.Join(h.BinDir, "phonghop-server"),
+		append([]string{"demo", "--data", h.DataDir(), "--json"}, extraArgs...)...,
+	)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {

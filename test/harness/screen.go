@@ -188,7 +188,13 @@ func pressArgs(at, drift image.Point) []string {
 	args := []string{"mousemove", strconv.Itoa(at.X), strconv.Itoa(at.Y), "mousedown", "1"}
 	for n := 1; n <= steps; n++ {
 		p := at.Add(drift.Mul(n).Div(steps))
-		args = append(args, "sleep", fmt.Sprint((TapDuration / steps).Seconds()), "mousemove", strconv.Itoa(max(p.X, 0)), strconv.Itoa(max(p.Y, 0)))
+		args = append(args,
+			"sleep",
+			fmt.Sprint((TapDuration / steps).Seconds()),
+			"mousemove",
+			strconv.Itoa(max(p.X, 0)),
+			strconv.Itoa(max(p.Y, 0)),
+		)
 	}
 	return append(args, "mouseup", "1")
 }

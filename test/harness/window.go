@@ -234,7 +234,18 @@ func (w *Window) ScrollDownAt(ctx context.Context, substring string) error {
 	if err != nil {
 		return err
 	}
-	return w.xdotool(ctx, "mousemove", strconv.Itoa(t.Centre().X), strconv.Itoa(t.Centre().Y), "click", "--repeat", "4", "--delay", "20", "5")
+	return w.xdotool(
+		ctx,
+		"mousemove",
+		strconv.Itoa(t.Centre().X),
+		strconv.Itoa(t.Centre().Y),
+		"click",
+		"--repeat",
+		"4",
+		"--delay",
+		"20",
+		"5",
+	)
 }
 
 // PressKeys presses keys by their X11 names, e.g. "Right" or "ctrl+z".

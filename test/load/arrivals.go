@@ -50,7 +50,8 @@ func (r *benchRun) startArrivalsProcess(ctx context.Context, plan deviceJoinPlan
 		return nil, nil, err
 	}
 	args := []string{program, "-arrive"}
-	if r.joinDevicesAtLowCPUPriority && exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil { // Linux: yields immediately, not at the end of its time slice
+	if r.joinDevicesAtLowCPUPriority && exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil {
+		// Linux: yields immediately, not at the end of its time slice
 		args = append([]string{"chrt", "--idle", "0"}, args...)
 	} else if nice, err := exec.LookPath("nice"); err == nil && r.joinDevicesAtLowCPUPriority {
 		args = append([]string{nice, "-n", "19"}, args...)

@@ -34,7 +34,11 @@ func runBaselineServer(address, folder string) error {
 	if err := f.Sync(); err != nil {
 		return err
 	}
-	s := &http.Server{Addr: address, Handler: &baselineServer{queues: map[*websocket.Conn]chan *websocket.PreparedMessage{}, logFile: f}, ReadHeaderTimeout: 10 * time.Second}
+	s := &http.Server{
+		Addr:              address,
+		Handler:           &baselineServer{queues: map[*websocket.Conn]chan *websocket.PreparedMessage{}, logFile: f},
+		ReadHeaderTimeout: 10 * time.Second,
+	}
 	return s.ListenAndServeTLS(filepath.Join(folder, "cert.pem"), filepath.Join(folder, "key.pem"))
 }
 

@@ -74,7 +74,10 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []ResultRow, err er
 		}
 		targets := []*broadcastServerUnderTest{ours}
 		for _, p := range r.comparisonServersFor("turns") {
-			payload := []byte(`{"type":"event","stream":"` + protocol.ItemStream(id, itemID) + `","seq":1000,"command":"` + id[2:] + `","at":"2026-11-24T01:31:02.512Z","by":"load-0","body":{"kind":"page.shown","v":1,"data":{"document":"d-1","version":1,"page":7}}}`)
+			payload := []byte(
+				`{"type":"event","stream":"` + protocol.ItemStream(id, itemID) + `","seq":1000,"command":"` + id[2:] +
+					`","at":"2026-11-24T01:31:02.512Z","by":"load-0","body":{"kind":"page.shown","v":1,"data":{"document":"d-1","version":1,"page":7}}}`,
+			)
 			f, err := r.comparisonServers.newBroadcaster(ctx, p, n, `"page.shown"`, payload, 1)
 			if err != nil {
 				return rows, err
@@ -111,15 +114,39 @@ func pageTurnRows(n int, targets []*broadcastServerUnderTest, withMemory bool) (
 		if i == 0 {
 			limit = 1.3 // relative to the baseline server
 		}
-		rows = append(rows, newRow(fmt.Sprintf("page turn, until the last of %d devices has it: median", n), millis(ours.latencies.quantile(0.5)), f.name, millis(f.latencies.quantile(0.5)), limit))
+		rows = append(rows, newRow(
+			fmt.Sprintf("page turn, until the last of %d devices has it: median", n),
+			millis(ours.latencies.quantile(0.5)),
+			f.name,
+			millis(f.latencies.quantile(0.5)),
+			limit,
+		))
 	}
-	rows = append(rows, newRow(fmt.Sprintf("page turn, until the last of %d devices has it: p99", n), millis(ours.latencies.quantile(0.99)), targets[1].name, millis(targets[1].latencies.quantile(0.99)), 0))
+	rows = append(rows, newRow(
+		fmt.Sprintf("page turn, until the last of %d devices has it: p99", n),
+		millis(ours.latencies.quantile(0.99)),
+		targets[1].name,
+		millis(targets[1].latencies.quantile(0.99)),
+		0,
+	))
 	if !withMemory {
 		return rows
 	}
-	rows = append(rows, newRow("server memory per device", Measurement{ours.bytesPerDevice / 1e3, "KB"}, "target", Measurement{60, "KB"}, 1))
+	rows = append(rows, newRow(
+		"server memory per device",
+		Measurement{ours.bytesPerDevice / 1e3, "KB"},
+		"target",
+		Measurement{60, "KB"},
+		1,
+	))
 	for _, f := range targets[1:] {
-		rows = append(rows, newRow("server memory per device", Measurement{ours.bytesPerDevice / 1e3, "KB"}, f.name, Measurement{f.bytesPerDevice / 1e3, "KB"}, 0))
+		rows = append(rows, newRow(
+			"server memory per device",
+			Measurement{ours.bytesPerDevice / 1e3, "KB"},
+			f.name,
+			Measurement{f.bytesPerDevice / 1e3, "KB"},
+			0,
+		))
 	}
 	return rows
 }
@@ -188,7 +215,12 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]ResultRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: itemID, Vote: "v-1", Plan: newNonSecretVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: "v-1"})
+	err = r.room.doAsChair(
+		ctx,
+		id,
+		meeting.PrepareVote{Item: itemID, Vote: "v-1", Plan: newNonSecretVotePlan(false)},
+		meeting.OpenVote{Item: itemID, Vote: "v-1"},
+	)
 	if err != nil {
 		return nil, err
 	}
@@ -214,7 +246,11 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]ResultRow, error) {
 
 // measureVoteAndSpeakRequestBroadcasts measures how fast two events reach all devices: the opening of a vote and a
 // request to speak. It compares both with the time for a page turn.
-func (r *benchRun) measureVoteAndSpeakRequestBroadcasts(ctx context.Context, meetingID string, idle *broadcastServerUnderTest) ([]ResultRow, error) {
+func (r *benchRun) measureVoteAndSpeakRequestBroadcasts(
+	ctx context.Context,
+	meetingID string,
+	idle *broadcastServerUnderTest,
+) ([]ResultRow, error) {
 	if err := measureInterleaved([]*broadcastServerUnderTest{idle}, r.repetitionsPerMeasurement); err != nil {
 		return nil, err
 	}
@@ -234,21 +270,39 @@ func (r *benchRun) measureVoteAndSpeakRequestBroadcasts(ctx context.Context, mee
 	if err := prepare(0); err != nil {
 		return nil, err
 	}
-	opened, err := idle.measure(min(20, r.repetitionsPerMeasurement), func(i int) error { return do(meeting.OpenVote{Item: itemID, Vote: vote(i)}) },
+	opened, err := idle.measure(
+		min(20, r.repetitionsPerMeasurement),
+		func(i int) error { return do(meeting.OpenVote{Item: itemID, Vote: vote(i)}) },
 		func(i int) error {
 			return errors.Join(do(meeting.CancelVote{Item: itemID, Vote: vote(i), Reason: "Thử"}), prepare(i+1))
-		})
+		},
+	)
 	if err != nil {
 		return nil, err
 	}
-	asked, err := idle.measure(r.repetitionsPerMeasurement, func(int) error { return do(meeting.RequestFloor{Item: itemID, Type: floor.NewPoint}) },
+	asked, err := idle.measure(
+		r.repetitionsPerMeasurement,
+		func(int) error { return do(meeting.RequestFloor{Item: itemID, Type: floor.NewPoint}) },
 		func(int) error {
 			return do(meeting.CancelFloorRequest{Item: itemID, Person: meeting.PersonID(r.room.people[0].id)})
-		})
+		},
+	)
 	turn := millis(idle.latencies.quantile(0.5))
 	return []ResultRow{
-		newRow(fmt.Sprintf("a vote opens, until the last of %d devices has decompressed the voter roll: median", r.deviceCount), millis(opened.quantile(0.5)), "a page turn", turn, 0),
-		newRow(fmt.Sprintf("a request to speak, until the last of %d devices has it: median", r.deviceCount), millis(asked.quantile(0.5)), "a page turn", turn, 1.5),
+		newRow(
+			fmt.Sprintf("a vote opens, until the last of %d devices has decompressed the voter roll: median", r.deviceCount),
+			millis(opened.quantile(0.5)),
+			"a page turn",
+			turn,
+			0,
+		),
+		newRow(
+			fmt.Sprintf("a request to speak, until the last of %d devices has it: median", r.deviceCount),
+			millis(asked.quantile(0.5)),
+			"a page turn",
+			turn,
+			1.5,
+		),
 	}, err
 }
 
@@ -263,11 +317,20 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 		return nil, err
 	}
 	for i := range votes {
-		err := r.room.api.SendCommand(ctx, id, meeting.AddItem{ID: advanceVoteItemID(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}})
+		err := r.room.api.SendCommand(ctx, id, meeting.AddItem{
+			ID:      advanceVoteItemID(i),
+			Type:    meeting.ItemReport,
+			Details: meeting.ItemDetails{Title: "Lấy ý kiến"},
+		})
 		if err != nil {
 			return nil, err
 		}
-		err = r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: advanceVoteItemID(i), Vote: "v-1", Plan: newNonSecretVotePlan(true)}, meeting.OpenVote{Item: advanceVoteItemID(i), Vote: "v-1"})
+		err = r.room.doAsChair(
+			ctx,
+			id,
+			meeting.PrepareVote{Item: advanceVoteItemID(i), Vote: "v-1", Plan: newNonSecretVotePlan(true)},
+			meeting.OpenVote{Item: advanceVoteItemID(i), Vote: "v-1"},
+		)
 		if err != nil {
 			return nil, err
 		}
@@ -323,7 +386,8 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 func (t *comparisonServerSet) measureSQLite(ctx context.Context, ballots, people int) (withKeys, withoutKeys Measurement, err error) {
 	folder := filepath.Join(t.dir, "sqlite")
 	defer func() { _ = os.Remove(filepath.Join(folder, "rows.db")) }()
-	out, err := exec.CommandContext(ctx, filepath.Join(folder, "peer"), folder, strconv.Itoa(ballots), strconv.Itoa(people)).Output() //nolint:gosec // built by this program
+	out, err := exec.CommandContext(ctx, filepath.Join(folder, "peer"), folder, strconv.Itoa(ballots), strconv.Itoa(people)).
+		Output() //nolint:gosec // built by this program
 	withKeys.Unit, withoutKeys.Unit = "ms", "ms"
 	if err == nil {
 		_, err = fmt.Sscan(string(out), &withKeys.Value, &withoutKeys.Value)

@@ -45,7 +45,14 @@ func measureInterleaved(targets []*broadcastServerUnderTest, rounds int) error {
 
 // newBroadcaster starts a comparison server and connects n devices to it. Only received messages that contain marker
 // are counted.
-func (t *comparisonServerSet) newBroadcaster(ctx context.Context, p *comparisonServer, n int, marker string, payload []byte, messagesPerSend int) (*broadcastServerUnderTest, error) {
+func (t *comparisonServerSet) newBroadcaster(
+	ctx context.Context,
+	p *comparisonServer,
+	n int,
+	marker string,
+	payload []byte,
+	messagesPerSend int,
+) (*broadcastServerUnderTest, error) {
 	if err := t.start(ctx, p); err != nil {
 		return nil, err
 	}
@@ -128,7 +135,13 @@ func showPageCommand(i int) meeting.ShowPage {
 // page turn.
 func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) (*broadcastServerUnderTest, error) {
 	f := &broadcastServerUnderTest{name: "phonghop", expectedDeliveries: n, counter: &deliveryCounter{}}
-	all, err := r.subscribeAll(ctx, n, f.counter.countingHandler(`"page.shown"`, `"vote.opened"`, `"floor.requested"`), protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID))
+	all, err := r.subscribeAll(
+		ctx,
+		n,
+		f.counter.countingHandler(`"page.shown"`, `"vote.opened"`, `"floor.requested"`),
+		protocol.MeetingStream(meetingID),
+		protocol.ItemStream(meetingID, itemID),
+	)
 	if err != nil {
 		return nil, err
 	}

@@ -30,13 +30,26 @@ func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]ResultRow, error) {
 			return nil, err
 		}
 	}
-	label := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.deviceCount, len(w.joinLatencies))
+	label := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs",
+		r.deviceCount, len(w.joinLatencies))
 	elapsed := millis(w.joinLatencies.quantile(0.5))
 	return []ResultRow{
 		newRow(label, elapsed, "the arrival period", millis(arrivalBurstDuration), 1.2),
 		newRow(label, elapsed, "the same connections to the baseline server", millis(w.baselineJoinLatencies.quantile(0.5)), 0),
-		newRow("ten page turns a second while they arrive: median", millis(w.burstPageTurnLatencies.quantile(0.5)), "when idle", millis(w.idlePageTurnLatencies.quantile(0.5)), 0),
-		newRow("ten page turns a second while they arrive: p99", millis(w.burstPageTurnLatencies.quantile(0.99)), "when idle", millis(w.idlePageTurnLatencies.quantile(0.99)), 5),
+		newRow(
+			"ten page turns a second while they arrive: median",
+			millis(w.burstPageTurnLatencies.quantile(0.5)),
+			"when idle",
+			millis(w.idlePageTurnLatencies.quantile(0.5)),
+			0,
+		),
+		newRow(
+			"ten page turns a second while they arrive: p99",
+			millis(w.burstPageTurnLatencies.quantile(0.99)),
+			"when idle",
+			millis(w.idlePageTurnLatencies.quantile(0.99)),
+			5,
+		),
 	}, nil
 }
 
@@ -65,7 +78,11 @@ func (r *benchRun) runArrivalBurst(ctx context.Context, w *arrivalBurstResults) 
 		return err
 	}
 	r.logf("%d devices arrive within %v", r.deviceCount, arrivalBurstDuration)
-	done, leave, err := r.startArrivalsProcess(ctx, deviceJoinPlan{ServerAddr: r.room.api.Address.URL(), MeetingID: id, Duration: arrivalBurstDuration})
+	done, leave, err := r.startArrivalsProcess(ctx, deviceJoinPlan{
+		ServerAddr: r.room.api.Address.URL(),
+		MeetingID:  id,
+		Duration:   arrivalBurstDuration,
+	})
 	if err != nil {
 		return err
 	}
@@ -105,7 +122,11 @@ func sampleStroke(i int) (meeting.AddStroke, error) {
 	}
 	packed, err := ink.Pack(points, false)
 	return meeting.AddStroke{Item: itemID, Document: documentID, Stroke: ink.Stroke{
-		ID: fmt.Sprint("s-", i), Page: i%pageCount + 1, Version: 1, Tool: ink.Pen, Ink: packed,
+		ID:      fmt.Sprint("s-", i),
+		Page:    i%pageCount + 1,
+		Version: 1,
+		Tool:    ink.Pen,
+		Ink:     packed,
 	}}, err
 }
 
@@ -145,7 +166,10 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]ResultRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	payload := []byte(`{"kind":"stroke.added","v":1,"data":{"stroke":{"id":"s-1000","page":4,"version":1,"tool":"pen","ink":"` + sample.Stroke.Ink + `"}}}`)
+	payload := []byte(
+		`{"kind":"stroke.added","v":1,"data":{"stroke":{"id":"s-1000","page":4,"version":1,"tool":"pen","ink":"` +
+			sample.Stroke.Ink + `"}}}`,
+	)
 	targets := []*broadcastServerUnderTest{ours}
 	for _, p := range r.comparisonServersFor("strokes") {
 		f, err := r.comparisonServers.newBroadcaster(ctx, p, viewers, `"stroke.added"`, payload, writers)
@@ -161,7 +185,13 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]ResultRow, error) {
 	}
 	var rows []ResultRow
 	for _, f := range targets[1:] {
-		rows = append(rows, newRow(fmt.Sprintf("%d people add a stroke at once, until the last of %d devices has all: median", writers, viewers), millis(ours.latencies.quantile(0.5)), f.name, millis(f.latencies.quantile(0.5)), 0))
+		rows = append(rows, newRow(
+			fmt.Sprintf("%d people add a stroke at once, until the last of %d devices has all: median", writers, viewers),
+			millis(ours.latencies.quantile(0.5)),
+			f.name,
+			millis(f.latencies.quantile(0.5)),
+			0,
+		))
 	}
 	return rows, nil
 }
@@ -196,7 +226,13 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]ResultRow, error) {
 	if err != nil {
 		return rows, err
 	}
-	return append(rows, newRow(label, millis(elapsed.quantile(0.999)), "one durable write and its response: p99.9", millis(baseline.quantile(0.999)), 0)), nil
+	return append(rows, newRow(
+		label,
+		millis(elapsed.quantile(0.999)),
+		"one durable write and its response: p99.9",
+		millis(baseline.quantile(0.999)),
+		0,
+	)), nil
 }
 
 // measureStrokes first fills two documents with 20 strokes per device (20,000 strokes by default). It then measures the

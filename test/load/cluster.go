@@ -48,7 +48,12 @@ type clusterResult struct {
 // measure runs an identical load first on a single server and then on the cluster. Finally it kills one server of the
 // cluster.
 func (c *clusterBench) measure(ctx context.Context) (*ResultTable, error) {
-	t := &ResultTable{MeasuredAt: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine(), Versions: map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}}
+	t := &ResultTable{
+		MeasuredAt: time.Now().UTC(),
+		Commit:     gitCommit(ctx),
+		Machine:    describeMachine(),
+		Versions:   map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")},
+	}
 	single, err := c.runSingleServer(ctx)
 	if err != nil {
 		return t, fmt.Errorf("one server: %w", err)
@@ -73,16 +78,59 @@ func (c *clusterBench) measure(ctx context.Context) (*ResultTable, error) {
 }
 
 func (c *clusterBench) comparisonRows(clustered, single clusterResult) []ResultRow {
-	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ", c.roomCount, len(nodeHosts), c.deviceCount)
+	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ",
+		c.roomCount, len(nodeHosts), c.deviceCount)
 	stroke := "a concurrent stroke, until it is durable: "
 	return []ResultRow{
-		newRow(turn+"median", millis(clustered.pageTurnLatencies.quantile(0.5)), singleServerLabel, millis(single.pageTurnLatencies.quantile(0.5)), 0),
-		newRow(turn+"p99", millis(clustered.pageTurnLatencies.quantile(0.99)), singleServerLabel, millis(single.pageTurnLatencies.quantile(0.99)), 2),
-		newRow(stroke+"median", millis(clustered.strokeLatencies.quantile(0.5)), singleServerLabel, millis(single.strokeLatencies.quantile(0.5)), 0),
-		newRow(stroke+"p99", millis(clustered.strokeLatencies.quantile(0.99)), singleServerLabel, millis(single.strokeLatencies.quantile(0.99)), 0),
-		newRow("CPU time of the servers per joining device", Measurement{clustered.cpuMillisPerJoiningDevice, "ms"}, singleServerLabel, Measurement{single.cpuMillisPerJoiningDevice, "ms"}, 0),
-		newRow("CPU time of the servers per page turn, including concurrent strokes", Measurement{clustered.serverCPUMillisPerPageTurn, "ms"}, singleServerLabel, Measurement{single.serverCPUMillisPerPageTurn, "ms"}, 0),
-		newRow("CPU time of PostgreSQL per page turn, including concurrent strokes", Measurement{clustered.databaseCPUMillisPerPageTurn, "ms"}, "the servers", Measurement{clustered.serverCPUMillisPerPageTurn, "ms"}, 0),
+		newRow(
+			turn+"median",
+			millis(clustered.pageTurnLatencies.quantile(0.5)),
+			singleServerLabel,
+			millis(single.pageTurnLatencies.quantile(0.5)),
+			0,
+		),
+		newRow(
+			turn+"p99",
+			millis(clustered.pageTurnLatencies.quantile(0.99)),
+			singleServerLabel,
+			millis(single.pageTurnLatencies.quantile(0.99)),
+			2,
+		),
+		newRow(
+			stroke+"median",
+			millis(clustered.strokeLatencies.quantile(0.5)),
+			singleServerLabel,
+			millis(single.strokeLatencies.quantile(0.5)),
+			0,
+		),
+		newRow(
+			stroke+"p99",
+			millis(clustered.strokeLatencies.quantile(0.99)),
+			singleServerLabel,
+			millis(single.strokeLatencies.quantile(0.99)),
+			0,
+		),
+		newRow(
+			"CPU time of the servers per joining device",
+			Measurement{clustered.cpuMillisPerJoiningDevice, "ms"},
+			singleServerLabel,
+			Measurement{single.cpuMillisPerJoiningDevice, "ms"},
+			0,
+		),
+		newRow(
+			"CPU time of the servers per page turn, including concurrent strokes",
+			Measurement{clustered.serverCPUMillisPerPageTurn, "ms"},
+			singleServerLabel,
+			Measurement{single.serverCPUMillisPerPageTurn, "ms"},
+			0,
+		),
+		newRow(
+			"CPU time of PostgreSQL per page turn, including concurrent strokes",
+			Measurement{clustered.databaseCPUMillisPerPageTurn, "ms"},
+			"the servers",
+			Measurement{clustered.serverCPUMillisPerPageTurn, "ms"},
+			0,
+		),
 	}
 }
 
@@ -126,7 +174,16 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	logf("creating %d rooms", c.roomCount)
 	server := filepath.Join(c.env.BinDir, "phonghop-server")
 	for i, port := range c.ports[1:] {
-		add := exec.CommandContext(ctx, server, "add-room", fmt.Sprint("xa_", i+1), "--port", strconv.Itoa(port), "--name", nodeHosts[0]) //nolint:gosec // our own program
+		add := exec.CommandContext(
+			ctx,
+			server,
+			"add-room",
+			fmt.Sprint("xa_", i+1),
+			"--port",
+			strconv.Itoa(port),
+			"--name",
+			nodeHosts[0],
+		) //nolint:gosec // our own program
 		add.Env = c.storage.env
 		if out, err := add.CombinedOutput(); err != nil {
 			return nil, fmt.Errorf("add a room: %w: %s", err, lastLine(out))
@@ -207,18 +264,27 @@ func (c *clusterBench) roomsByServer(ctx context.Context) ([][]int, error) {
 }
 
 // runMeetings connects all devices and runs all meetings, with their starts spread over one second.
-func (c *clusterBench) runMeetings(ctx context.Context, meetings []*liveMeeting, servers []*harness.Process, database *harness.Process) (p clusterResult, err error) {
+func (c *clusterBench) runMeetings(
+	ctx context.Context,
+	meetings []*liveMeeting,
+	servers []*harness.Process,
+	database *harness.Process,
+) (p clusterResult, err error) {
 	logf("%d rooms of %d devices, %d page turns in each", len(meetings), c.deviceCount, c.rounds)
 	waitForIdle()
 	before := cpuSeconds(servers...)
-	if _, err := callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].connectAll(ctx) }); err != nil {
+	if _, err := callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) {
+		return 0, meetings[i].connectAll(ctx)
+	}); err != nil {
 		return p, err
 	}
 	p.cpuMillisPerJoiningDevice = (cpuSeconds(servers...) - before) * 1000 / float64(len(meetings)*c.deviceCount)
 	waitForIdle()
 	before = cpuSeconds(servers...)
 	stored := cpuSeconds(database)
-	_, err = callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].run(ctx, c.rounds) })
+	_, err = callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) {
+		return 0, meetings[i].run(ctx, c.rounds)
+	})
 	for _, h := range meetings {
 		p.pageTurnLatencies = append(p.pageTurnLatencies, h.pageTurnLatencies...)
 		p.strokeLatencies = append(p.strokeLatencies, h.strokeLatencies()...)
@@ -266,8 +332,21 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 		}
 	}
 	rows := []ResultRow{
-		newRow(fmt.Sprintf("failover of %d of the %d rooms, until each has delivered a page turn to all its devices", len(has[victim]), c.roomCount), millis(its), "target", millis(maxFailoverTime), 1),
-		newRow("the same in the other rooms, where a third of the devices were connected through the killed server", millis(others), "target", millis(maxFailoverTime), 1),
+		newRow(
+			fmt.Sprintf("failover of %d of the %d rooms, until each has delivered a page turn to all its devices",
+				len(has[victim]), c.roomCount),
+			millis(its),
+			"target",
+			millis(maxFailoverTime),
+			1,
+		),
+		newRow(
+			"the same in the other rooms, where a third of the devices were connected through the killed server",
+			millis(others),
+			"target",
+			millis(maxFailoverTime),
+			1,
+		),
 	}
 	lost, err := c.checkStrokesStoredExactlyOnce(ctx, meetings)
 	return append(rows, lost), err
@@ -287,7 +366,13 @@ func (c *clusterBench) checkStrokesStoredExactlyOnce(ctx context.Context, meetin
 	if wrong > 0 {
 		err = fmt.Errorf("%d of %d acknowledged strokes are lost or duplicated", wrong, all)
 	}
-	return newRow("acknowledged strokes that are lost or duplicated", Measurement{Value: float64(wrong)}, "acknowledged", Measurement{Value: float64(all)}, 0), err
+	return newRow(
+		"acknowledged strokes that are lost or duplicated",
+		Measurement{Value: float64(wrong)},
+		"acknowledged",
+		Measurement{Value: float64(all)},
+		0,
+	), err
 }
 
 // close stops all processes and removes the files outside the environment's directory.

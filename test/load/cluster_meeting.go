@@ -48,7 +48,11 @@ func newLiveMeeting(ctx context.Context, endpoints []*testRoom, people int) (*li
 	if err != nil {
 		return nil, err
 	}
-	h := &liveMeeting{roomViaEachServer: endpoints, meetingID: id, pageTurnTracker: pageTurnTracker{lastSeenTurnByDevice: make([]int, people)}}
+	h := &liveMeeting{
+		roomViaEachServer: endpoints,
+		meetingID:         id,
+		pageTurnTracker:   pageTurnTracker{lastSeenTurnByDevice: make([]int, people)},
+	}
 	all := endpoints[0].people[:people]
 	h.presenter = h.newSender(all[0], 0)
 	for i := range min(maxAnnotators, people) {
@@ -75,7 +79,13 @@ func (h *liveMeeting) runDevice(ctx context.Context, p person, device int) {
 		}
 	}
 	for endpoint := device; ctx.Err() == nil; endpoint++ {
-		d, err := h.roomViaEachServer[endpoint%len(h.roomViaEachServer)].connect(ctx, p, onMessage, protocol.MeetingStream(h.meetingID), protocol.ItemStream(h.meetingID, itemID))
+		d, err := h.roomViaEachServer[endpoint%len(h.roomViaEachServer)].connect(
+			ctx,
+			p,
+			onMessage,
+			protocol.MeetingStream(h.meetingID),
+			protocol.ItemStream(h.meetingID, itemID),
+		)
 		if err != nil {
 			sleep(ctx, reconnectDelay)
 			continue

@@ -32,7 +32,11 @@ type device struct {
 
 func (c *testRoom) dial(ctx context.Context, p person) (*websocket.Conn, error) {
 	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(c.keyPin), HandshakeTimeout: stepTimeout, EnableCompression: true}
-	ws, resp, err := d.DialContext(ctx, strings.Replace(c.api.Address.URL(), "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + p.token}})
+	ws, resp, err := d.DialContext(
+		ctx,
+		strings.Replace(c.api.Address.URL(), "https:", "wss:", 1)+"/v1/socket",
+		http.Header{"Authorization": {"Bearer " + p.token}},
+	)
 	if err != nil {
 		return nil, err
 	}
@@ -47,14 +51,24 @@ func (c *testRoom) connect(ctx context.Context, p person, onMessage func([]byte)
 	if err != nil {
 		return nil, err
 	}
-	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: cmp.Or(p.clientID, uuid.NewString()), Program: "load"}
+	hello := protocol.Message{
+		Type:     protocol.TypeHello,
+		Version:  protocol.Version,
+		ClientID: cmp.Or(p.clientID, uuid.NewString()),
+		Program:  "load",
+	}
 	for _, s := range streams {
 		hello.StreamPositions = append(hello.StreamPositions, protocol.Position{Stream: s})
 	}
 	if err := ws.WriteJSON(hello); err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
-	out := &device{ws: ws, responses: make(chan []byte, 16), allStreamsLoaded: make(chan struct{}), readLoopResult: make(chan error, 1)}
+	out := &device{
+		ws:               ws,
+		responses:        make(chan []byte, 16),
+		allStreamsLoaded: make(chan struct{}),
+		readLoopResult:   make(chan error, 1),
+	}
 	go func() { out.readLoopResult <- out.readLoop(onMessage, len(streams)) }()
 	return out, nil
 }
@@ -186,7 +200,15 @@ func (c *testRoom) join(ctx context.Context, p person, meetingID string, onMessa
 		_, _, err = ws.ReadMessage()
 		return &device{ws: ws}, err
 	}
-	d, err := c.connect(ctx, p, onMessage, "room", protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID), "private_notes/"+meetingID)
+	d, err := c.connect(
+		ctx,
+		p,
+		onMessage,
+		"room",
+		protocol.MeetingStream(meetingID),
+		protocol.ItemStream(meetingID, itemID),
+		"private_notes/"+meetingID,
+	)
 	if err != nil {
 		return nil, err
 	}

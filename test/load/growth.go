@@ -86,7 +86,13 @@ func (r *benchRun) measureRestart(ctx context.Context, meetingID string) (Result
 	if err := errors.Join(c.env.RestartServer(ctx), <-back); err != nil {
 		return ResultRow{}, err
 	}
-	return newRow(fmt.Sprintf("cold start with %.0f MB of data, until a device has its meeting", size), millis(elapsed), "target", Measurement{1000, "ms"}, 1), nil
+	return newRow(
+		fmt.Sprintf("cold start with %.0f MB of data, until a device has its meeting", size),
+		millis(elapsed),
+		"target",
+		Measurement{1000, "ms"},
+		1,
+	), nil
 }
 
 // measureOldMeetings measures the server's memory after old meetings were opened, and again after
@@ -100,7 +106,13 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, meetingIDs []string) 
 	addMemoryRow := func(label string) error {
 		now, err := r.room.fetchMetrics(ctx)
 		if err == nil {
-			rows = append(rows, newRow(label, Measurement{now[metricMemory] / 1e6, "MB"}, "before", Measurement{before[metricMemory] / 1e6, "MB"}, 0))
+			rows = append(rows, newRow(
+				label,
+				Measurement{now[metricMemory] / 1e6, "MB"},
+				"before",
+				Measurement{before[metricMemory] / 1e6, "MB"},
+				0,
+			))
 		}
 		return err
 	}

@@ -44,7 +44,13 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
 	env := &harness.Env{Dir: t.TempDir(), StepTimeout: stepTimeout}
 	defer env.StopAll()
-	r := &benchRun{room: c, comparisonServers: &comparisonServerSet{dir: env.Dir, env: env}, deviceCount: 3, repetitionsPerMeasurement: 3, logf: t.Logf}
+	r := &benchRun{
+		room:                      c,
+		comparisonServers:         &comparisonServerSet{dir: env.Dir, env: env},
+		deviceCount:               3,
+		repetitionsPerMeasurement: 3,
+		logf:                      t.Logf,
+	}
 	if err := r.comparisonServers.createCertificate(); err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +58,12 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 		name string
 		do   func(context.Context) ([]ResultRow, error)
 		rows int
-	}{{"arrivals", r.benchArrivalBurst, 4}, {"ballots", r.benchBallots, 1}, {"long", r.benchLongMeeting, 2}, {"floor requests and votes", func(ctx context.Context) ([]ResultRow, error) { return runBroadcastSteps(ctx, r) }, 2}} {
+	}{
+		{"arrivals", r.benchArrivalBurst, 4},
+		{"ballots", r.benchBallots, 1},
+		{"long", r.benchLongMeeting, 2},
+		{"floor requests and votes", func(ctx context.Context) ([]ResultRow, error) { return runBroadcastSteps(ctx, r) }, 2},
+	} {
 		rows, err := w.do(ctx)
 		if err != nil {
 			t.Fatalf("%s: %v", w.name, err)
@@ -98,7 +109,11 @@ func TestDeliveryCounterWaitsForLastDelivery(t *testing.T) {
 	g.add(1) // no countdown yet
 	r := g.startCountdown(4)
 	onMessage := g.countingHandler("page.shown", "vote.opened")
-	for _, messages := range []string{`{"kind":"page.shown"}`, `{"kind":"live_strokes"}`, `[{"kind":"vote.opened"},{"kind":"page.shown"}]`} {
+	for _, messages := range []string{
+		`{"kind":"page.shown"}`,
+		`{"kind":"live_strokes"}`,
+		`[{"kind":"vote.opened"},{"kind":"page.shown"}]`,
+	} {
 		onMessage([]byte(messages))
 	}
 	if _, err := r.wait(0); err == nil || !strings.HasPrefix(err.Error(), "1 deliveries still missing") {
@@ -125,9 +140,10 @@ func TestLatencyQuantiles(t *testing.T) {
 
 func TestResultTableOutput(t *testing.T) {
 	table := &ResultTable{
-		MeasuredAt: time.Date(2026, 12, 24, 5, 0, 0, 0, time.UTC), Commit: "abc1234",
-		Machine:  Machine{Processor: "Some CPU", Cores: 2, System: "linux/amd64", CoresUsedByOtherPrograms: 1.26},
-		Versions: map[string]string{"centrifuge": "0.40.1", "Go": "1.26.8"},
+		MeasuredAt: time.Date(2026, 12, 24, 5, 0, 0, 0, time.UTC),
+		Commit:     "abc1234",
+		Machine:    Machine{Processor: "Some CPU", Cores: 2, System: "linux/amd64", CoresUsedByOtherPrograms: 1.26},
+		Versions:   map[string]string{"centrifuge": "0.40.1", "Go": "1.26.8"},
 		Rows: []ResultRow{
 			newRow("page turn", Measurement{19.84, "ms"}, "centrifuge", Measurement{16.6, "ms"}, 1),
 			newRow("memory", Measurement{48.2, "KB"}, "target", Measurement{60, "KB"}, 1),
@@ -163,7 +179,9 @@ Not measured: socket.io: npm is not installed
 }
 
 func TestParseSystemMetrics(t *testing.T) {
-	got := parseMetrics("# HELP go_goroutines Number.\ngo_goroutines 41\nprocess_resident_memory_bytes 5.8720256e+07\nhttp{code=\"200\"} 3\n")
+	got := parseMetrics(
+		"# HELP go_goroutines Number.\ngo_goroutines 41\nprocess_resident_memory_bytes 5.8720256e+07\nhttp{code=\"200\"} 3\n",
+	)
 	if got[metricGoroutines] != 41 || got[metricMemory] != 58720256 {
 		t.Error(got)
 	}
@@ -187,7 +205,13 @@ func TestEncodeYjsUpdateMatchesYjsOutput(t *testing.T) {
 }
 
 func TestIsLocalHost(t *testing.T) {
-	for host, want := range map[string]bool{"127.0.0.1": true, "::1": true, "localhost": true, "192.168.1.10": false, "room.example": false} {
+	for host, want := range map[string]bool{
+		"127.0.0.1":    true,
+		"::1":          true,
+		"localhost":    true,
+		"192.168.1.10": false,
+		"room.example": false,
+	} {
 		if isLocalHost(host) != want {
 			t.Error(host)
 		}
@@ -198,7 +222,13 @@ func TestCheckResourceGrowth(t *testing.T) {
 	run := func(memory func(i int) float64) (string, bool) {
 		var all []ServerMetricsSample
 		for i := range 100 {
-			all = append(all, ServerMetricsSample{Elapsed: time.Duration(i) * time.Second, Memory: memory(i), Goroutines: 900, OpenFiles: 210, P99: float64(i)})
+			all = append(all, ServerMetricsSample{
+				Elapsed:    time.Duration(i) * time.Second,
+				Memory:     memory(i),
+				Goroutines: 900,
+				OpenFiles:  210,
+				P99:        float64(i),
+			})
 		}
 		return checkResourceGrowth(all)
 	}

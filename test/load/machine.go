@@ -54,7 +54,12 @@ func (r *benchRun) versions() map[string]string {
 }
 
 func describeMachine() Machine {
-	m := Machine{Cores: runtime.NumCPU(), System: runtime.GOOS + "/" + runtime.GOARCH, Processor: "unknown", CoresUsedByOtherPrograms: -1}
+	m := Machine{
+		Cores:                    runtime.NumCPU(),
+		System:                   runtime.GOOS + "/" + runtime.GOARCH,
+		Processor:                "unknown",
+		CoresUsedByOtherPrograms: -1,
+	}
 	data, _ := os.ReadFile("/proc/cpuinfo")
 	for line := range strings.Lines(string(data)) {
 		if name, value, ok := strings.Cut(line, ":"); ok && strings.TrimSpace(name) == "model name" {

@@ -50,7 +50,12 @@ func main() {
 	}
 	o := options{}
 	flag.StringVar(&o.binDir, "programs", "bin", "`folder` that contains the phonghop-server to measure")
-	flag.StringVar(&o.serverAddr, "at", "", "`address` of a running local server to measure, with its secretary's name in PHONGHOP_SECRETARY and PIN in PHONGHOP_PIN. This adds people and meetings: never use a real room")
+	flag.StringVar(
+		&o.serverAddr,
+		"at",
+		"",
+		"`address` of a running local server to measure, with its secretary's name in PHONGHOP_SECRETARY and PIN in PHONGHOP_PIN. This adds people and meetings: never use a real room",
+	)
 	flag.StringVar(&o.benchmarkFilter, "only", "", "run only these `benchmarks`: "+strings.Join(names, ","))
 	flag.StringVar(&o.outputDir, "out", "", "also write the results to this `folder`")
 	flag.IntVar(&o.devices, "devices", 0, "maximum number of devices (default 1000; 200 with -soak; 40 per room with -cluster)")
@@ -100,7 +105,16 @@ func (o *options) run(ctx context.Context) error {
 		}
 		return runSoakTest(ctx, c, o)
 	}
-	return o.measure(ctx, &benchRun{room: c, comparisonServers: &comparisonServerSet{dir: dir, env: env}, deviceCount: cmp.Or(o.devices, 1000), repetitionsPerMeasurement: cmp.Or(o.rounds, 200), oldMeetingCount: o.oldMeetings, waitBeforeIdleMemoryCheck: o.idleTime, joinDevicesAtLowCPUPriority: true, logf: logf})
+	return o.measure(ctx, &benchRun{
+		room:                        c,
+		comparisonServers:           &comparisonServerSet{dir: dir, env: env},
+		deviceCount:                 cmp.Or(o.devices, 1000),
+		repetitionsPerMeasurement:   cmp.Or(o.rounds, 200),
+		oldMeetingCount:             o.oldMeetings,
+		waitBeforeIdleMemoryCheck:   o.idleTime,
+		joinDevicesAtLowCPUPriority: true,
+		logf:                        logf,
+	})
 }
 
 func (o *options) measureCluster(ctx context.Context, env *harness.Env) error {

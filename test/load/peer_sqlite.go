@@ -27,7 +27,10 @@ CREATE TABLE bare (id INTEGER PRIMARY KEY, body BLOB)`
 func main() {
 	ballots, _ := strconv.Atoi(os.Args[2])
 	people, _ := strconv.Atoi(os.Args[3])
-	db, err := sql.Open("sqlite", filepath.Join(os.Args[1], "rows.db")+"?_txlock=immediate&_pragma=journal_mode(WAL)&_pragma=synchronous(FULL)")
+	db, err := sql.Open(
+		"sqlite",
+		filepath.Join(os.Args[1], "rows.db")+"?_txlock=immediate&_pragma=journal_mode(WAL)&_pragma=synchronous(FULL)",
+	)
 	check(err)
 	db.SetMaxOpenConns(1)
 	_, err = db.Exec(tables)
@@ -44,7 +47,9 @@ func main() {
 		},
 		"INSERT INTO receipt VALUES (1, ?, ?, ?, ?)": func(i int) []any { return []any{ids[i%people], ids[i%people], ids[i], answer} },
 	})
-	bare := insert(db, ballots, people, map[string]func(int) []any{"INSERT INTO bare (body) VALUES (?)": func(int) []any { return []any{some} }})
+	bare := insert(db, ballots, people, map[string]func(int) []any{
+		"INSERT INTO bare (body) VALUES (?)": func(int) []any { return []any{some} },
+	})
 	fmt.Println(same, bare)
 }
 

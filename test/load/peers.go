@@ -62,36 +62,55 @@ type comparisonServerSet struct {
 // broadcast, using only gorilla/websocket and TLS.
 func newBaselineServerSpec(folder string) *comparisonServer {
 	program, _ := os.Executable()
-	return &comparisonServer{name: "baseline (one durable write and a broadcast)", webSocketPath: "/", connectionConfirmationText: "ready", encode: func(p []byte) any { return string(p) },
-		commandLine: func(address string) (string, []string) { return program, []string{"-bare", address, folder} }}
+	return &comparisonServer{
+		name:                       "baseline (one durable write and a broadcast)",
+		webSocketPath:              "/",
+		connectionConfirmationText: "ready",
+		encode:                     func(p []byte) any { return string(p) },
+		commandLine:                func(address string) (string, []string) { return program, []string{"-bare", address, folder} },
+	}
 }
 
 // centrifugeServer describes the comparison server built on https://github.com/centrifugal/centrifuge. That server
 // does not store messages.
 func (t *comparisonServerSet) centrifugeServer() *comparisonServer {
-	return &comparisonServer{name: "centrifuge, not durable", webSocketPath: "/", helloMessage: `{"id":1,"connect":{}}`, connectionConfirmationText: `"connect"`,
-		encode: func(p []byte) any { return `{"id":2,"publish":{"channel":"room","data":` + string(p) + `}}` },
+	return &comparisonServer{
+		name:                       "centrifuge, not durable",
+		webSocketPath:              "/",
+		helloMessage:               `{"id":1,"connect":{}}`,
+		connectionConfirmationText: `"connect"`,
+		encode:                     func(p []byte) any { return `{"id":2,"publish":{"channel":"room","data":` + string(p) + `}}` },
 		commandLine: func(address string) (string, []string) {
 			return filepath.Join(t.dir, "centrifuge", "peer"), []string{address, t.dir}
-		}}
+		},
+	}
 }
 
 // socketIOServer describes the comparison server built on https://socket.io. That server does not store messages.
 func (t *comparisonServerSet) socketIOServer() *comparisonServer {
-	return &comparisonServer{name: "socket.io, not durable", webSocketPath: "/socket.io/?EIO=4&transport=websocket", helloMessage: "40", connectionConfirmationText: `40{`,
-		encode:      func(p []byte) any { return `42["event",` + string(p) + `]` },
-		commandLine: func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
+	return &comparisonServer{
+		name:                       "socket.io, not durable",
+		webSocketPath:              "/socket.io/?EIO=4&transport=websocket",
+		helloMessage:               "40",
+		connectionConfirmationText: `40{`,
+		encode:                     func(p []byte) any { return `42["event",` + string(p) + `]` },
+		commandLine:                func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} },
+	}
 }
 
 // yjsServer describes the comparison server y-websocket (https://yjs.dev). All its clients share one document.
 func (t *comparisonServerSet) yjsServer() *comparisonServer {
 	clock := 0
-	return &comparisonServer{name: "y-websocket, not durable", webSocketPath: "/page", connectionConfirmationText: "\x00\x00",
+	return &comparisonServer{
+		name:                       "y-websocket, not durable",
+		webSocketPath:              "/page",
+		connectionConfirmationText: "\x00\x00",
 		encode: func(p []byte) any {
 			clock++
 			return encodeYjsUpdate(7, clock-1, p)
 		},
-		commandLine: func(address string) (string, []string) { return "node", []string{"peer_yjs.js", address, t.dir} }}
+		commandLine: func(address string) (string, []string) { return "node", []string{"peer_yjs.js", address, t.dir} },
+	}
 }
 
 // encodeYjsUpdate returns the y-websocket message that inserts content into a shared list, as a Yjs v1 update with the
@@ -129,18 +148,44 @@ func (t *comparisonServerSet) install(ctx context.Context, logf func(string, ...
 		}
 		installed[name] = true
 	}
-	for file, folder := range map[string]string{"peer_centrifuge.go": "centrifuge", "peer_sqlite.go": "sqlite", "peer_socketio.js": "node", "peer_yjs.js": "node"} {
+	for file, folder := range map[string]string{
+		"peer_centrifuge.go": "centrifuge",
+		"peer_sqlite.go":     "sqlite",
+		"peer_socketio.js":   "node",
+		"peer_yjs.js":        "node",
+	} {
 		data, err := comparisonServerSources.ReadFile(file)
 		at := filepath.Join(t.dir, folder)
-		if err = errors.Join(err, os.MkdirAll(at, 0o700), os.WriteFile(filepath.Join(at, file), data, 0o600)); err != nil { //nolint:gosec // inside its own temporary directory
+		if err = errors.Join(
+			err,
+			os.MkdirAll(at, 0o700),
+			os.WriteFile(filepath.Join(at, file), data, 0o600),
+		); err != nil { //nolint:gosec // inside its own temporary directory
 			return installed, []string{err.Error()}
 		}
 	}
-	try("centrifuge", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "github.com/centrifugal/centrifuge@" + centrifugeVersion},
-		[]string{"go", "build", "-o", "peer", "peer_centrifuge.go"})
-	try("sqlite", []string{"go", "mod", "init", "peer"}, []string{"go", "get", "modernc.org/sqlite@" + moduleVersion(ctx, "modernc.org/sqlite")},
-		[]string{"go", "build", "-o", "peer", "peer_sqlite.go"})
-	try("node", []string{"npm", "install", "--silent", "--no-audit", "--no-fund", "socket.io@" + socketIOVersion, "y-websocket@" + yWebsocketVersion, "ws@" + wsVersion})
+	try(
+		"centrifuge",
+		[]string{"go", "mod", "init", "peer"},
+		[]string{"go", "get", "github.com/centrifugal/centrifuge@" + centrifugeVersion},
+		[]string{"go", "build", "-o", "peer", "peer_centrifuge.go"},
+	)
+	try(
+		"sqlite",
+		[]string{"go", "mod", "init", "peer"},
+		[]string{"go", "get", "modernc.org/sqlite@" + moduleVersion(ctx, "modernc.org/sqlite")},
+		[]string{"go", "build", "-o", "peer", "peer_sqlite.go"},
+	)
+	try("node", []string{
+		"npm",
+		"install",
+		"--silent",
+		"--no-audit",
+		"--no-fund",
+		"socket.io@" + socketIOVersion,
+		"y-websocket@" + yWebsocketVersion,
+		"ws@" + wsVersion,
+	})
 	return installed, missing
 }
 
@@ -155,7 +200,13 @@ func (t *comparisonServerSet) createCertificate() error {
 	if err != nil {
 		return err
 	}
-	c := &x509.Certificate{SerialNumber: big.NewInt(1), NotAfter: time.Now().Add(48 * time.Hour), IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, IsCA: true, BasicConstraintsValid: true}
+	c := &x509.Certificate{
+		SerialNumber:          big.NewInt(1),
+		NotAfter:              time.Now().Add(48 * time.Hour),
+		IPAddresses:           []net.IP{net.IPv4(127, 0, 0, 1)},
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+	}
 	der, err := x509.CreateCertificate(rand.Reader, c, c, key.Public(), key)
 	if err != nil {
 		return err

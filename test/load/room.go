@@ -56,7 +56,13 @@ const (
 
 // newTestRoom signs in as the room's secretary, whose name is in PHONGHOP_SECRETARY.
 func newTestRoom(ctx context.Context, env *harness.Env, room *harness.Client, secretaryPIN string) (*testRoom, error) {
-	c := &testRoom{env: env, api: room, keyPin: keypin.New(keypin.Fingerprint{}), signInPIN: secretaryPIN, newDocument: blankPDF}
+	c := &testRoom{
+		env:         env,
+		api:         room,
+		keyPin:      keypin.New(keypin.Fingerprint{}),
+		signInPIN:   secretaryPIN,
+		newDocument: blankPDF,
+	}
 	c.client = &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(c.keyPin), MaxIdleConnsPerHost: 4}}
 	var info protocol.RoomInfo
 	if err := room.Call(ctx, http.MethodGet, "/v1/room", nil, &info); err != nil {
@@ -92,7 +98,12 @@ func (c *testRoom) ensurePeople(ctx context.Context, count int) error {
 	c.people = append(c.people, make([]person, count-first)...)
 	return forEachParallel(count-first, func(i int) error {
 		id := fmt.Sprintf("load-%d-%s", first+i, c.id) // IDs must be unique across the rooms of an installation
-		in := protocol.CreatePersonRequest{PIN: c.signInPIN, Person: roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: "Đại biểu " + strconv.Itoa(first+i), Order: first + i + 1}}
+		in := protocol.CreatePersonRequest{PIN: c.signInPIN, Person: roster.Person{
+			ID:    roster.PersonID(id),
+			Kind:  roster.KindPerson,
+			Name:  "Đại biểu " + strconv.Itoa(first+i),
+			Order: first + i + 1,
+		}}
 		if err := c.api.Call(ctx, http.MethodPost, "/v1/people", in, nil); err != nil {
 			return err
 		}
@@ -161,7 +172,13 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 	if err != nil {
 		return "", err
 	}
-	return id, c.doAsChair(ctx, id, meeting.OpenSitting{}, meeting.SetItemState{Item: itemID, To: meeting.Running}, meeting.OpenInk{Item: itemID})
+	return id, c.doAsChair(
+		ctx,
+		id,
+		meeting.OpenSitting{},
+		meeting.SetItemState{Item: itemID, To: meeting.Running},
+		meeting.OpenInk{Item: itemID},
+	)
 }
 
 // doAsChair sends commands as the room's first person, who is the chair of the meeting.

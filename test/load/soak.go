@@ -46,7 +46,11 @@ func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
 	if folder == "" {
 		folder = "."
 	}
-	err = errors.Join(os.MkdirAll(folder, 0o750), writeCSV(filepath.Join(folder, "soak.csv"), all), os.WriteFile(filepath.Join(folder, "soak.svg"), []byte(drawChart(all)), 0o600))
+	err = errors.Join(
+		os.MkdirAll(folder, 0o750),
+		writeCSV(filepath.Join(folder, "soak.csv"), all),
+		os.WriteFile(filepath.Join(folder, "soak.svg"), []byte(drawChart(all)), 0o600),
+	)
 	if err != nil {
 		return err
 	}
@@ -60,7 +64,12 @@ func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
 }
 
 // collectSamples turns a page twice a second and samples the server's metrics at the given interval.
-func collectSamples(ctx context.Context, c *testRoom, f *broadcastServerUnderTest, interval time.Duration) (samples []ServerMetricsSample, err error) {
+func collectSamples(
+	ctx context.Context,
+	c *testRoom,
+	f *broadcastServerUnderTest,
+	interval time.Duration,
+) (samples []ServerMetricsSample, err error) {
 	begin := time.Now()
 	next := begin.Add(interval)
 	for ctx.Err() == nil {
@@ -77,8 +86,13 @@ func collectSamples(ctx context.Context, c *testRoom, f *broadcastServerUnderTes
 			return samples, err
 		}
 		samples = append(samples, ServerMetricsSample{
-			Elapsed: time.Since(begin), Memory: is[metricMemory] / 1e6, Heap: is[metricHeap] / 1e6, Goroutines: is[metricGoroutines], OpenFiles: is[metricOpenFiles],
-			Median: millis(f.latencies.quantile(0.5)).Value, P99: millis(f.latencies.quantile(0.99)).Value,
+			Elapsed:    time.Since(begin),
+			Memory:     is[metricMemory] / 1e6,
+			Heap:       is[metricHeap] / 1e6,
+			Goroutines: is[metricGoroutines],
+			OpenFiles:  is[metricOpenFiles],
+			Median:     millis(f.latencies.quantile(0.5)).Value,
+			P99:        millis(f.latencies.quantile(0.99)).Value,
 		})
 		f.latencies = nil
 	}
@@ -141,7 +155,12 @@ func (l *backgroundLoad) runVote(ctx context.Context) error {
 	l.voteCount++
 	vote := meeting.VoteID(fmt.Sprint("v-", l.voteCount))
 	c := l.run.room
-	if err := c.doAsChair(ctx, l.meetingID, meeting.PrepareVote{Item: itemID, Vote: vote, Plan: newNonSecretVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: vote}); err != nil {
+	if err := c.doAsChair(
+		ctx,
+		l.meetingID,
+		meeting.PrepareVote{Item: itemID, Vote: vote, Plan: newNonSecretVotePlan(false)},
+		meeting.OpenVote{Item: itemID, Vote: vote},
+	); err != nil {
 		return err
 	}
 	err := forEachParallel(len(c.people), func(i int) error {

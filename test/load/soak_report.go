@@ -84,8 +84,13 @@ const (
 // drawChart plots each metric over time as SVG, scaled from 0 to its maximum.
 func drawChart(samples []ServerMetricsSample) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %v %v" font-family="sans-serif" font-size="12">`+"\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n",
-		chartWidth, chartHeight*float64(len(metricColumns)-1))
+	fmt.Fprintf(
+		&b,
+		`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %v %v" font-family="sans-serif" font-size="12">`+
+			"\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n",
+		chartWidth,
+		chartHeight*float64(len(metricColumns)-1),
+	)
 	for i, c := range metricColumns[1:] {
 		high := 1.0
 		for _, s := range samples {
@@ -94,9 +99,32 @@ func drawChart(samples []ServerMetricsSample) string {
 		top := chartHeight*float64(i) + chartTop
 		width := chartWidth - chartLeft - 10
 		height := chartHeight - chartTop - 20
-		fmt.Fprintf(&b, `<text x="%v" y="%v" font-weight="bold">%s</text>`+"\n", chartLeft, top-8, strings.TrimSuffix(c.title+", "+c.unit, ", "))
-		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%.0f</text><text x="%v" y="%v" text-anchor="end">0</text>`+"\n", chartLeft-6, top+10, high, chartLeft-6, top+height)
-		fmt.Fprintf(&b, `<path d="M%v %vh%vM%v %vh%v" stroke="#bbb"/>`+"\n<polyline fill=\"none\" stroke=\"#0b5a8f\" stroke-width=\"1.5\" points=\"", chartLeft, top, width, chartLeft, top+height, width)
+		fmt.Fprintf(
+			&b,
+			`<text x="%v" y="%v" font-weight="bold">%s</text>`+"\n",
+			chartLeft,
+			top-8,
+			strings.TrimSuffix(c.title+", "+c.unit, ", "),
+		)
+		fmt.Fprintf(
+			&b,
+			`<text x="%v" y="%v" text-anchor="end">%.0f</text><text x="%v" y="%v" text-anchor="end">0</text>`+"\n",
+			chartLeft-6,
+			top+10,
+			high,
+			chartLeft-6,
+			top+height,
+		)
+		fmt.Fprintf(
+			&b,
+			`<path d="M%v %vh%vM%v %vh%v" stroke="#bbb"/>`+"\n<polyline fill=\"none\" stroke=\"#0b5a8f\" stroke-width=\"1.5\" points=\"",
+			chartLeft,
+			top,
+			width,
+			chartLeft,
+			top+height,
+			width,
+		)
 		for _, s := range samples {
 			x := chartLeft + width*s.Elapsed.Seconds()/samples[len(samples)-1].Elapsed.Seconds()
 			fmt.Fprintf(&b, "%.1f,%.1f ", x, top+height*(1-c.value(s)/high))
@@ -104,7 +132,13 @@ func drawChart(samples []ServerMetricsSample) string {
 		b.WriteString("\"/>\n")
 	}
 	if len(samples) > 0 {
-		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%v</text>`+"\n", chartWidth-10, chartHeight*float64(len(metricColumns)-1)-4, samples[len(samples)-1].Elapsed.Round(time.Second))
+		fmt.Fprintf(
+			&b,
+			`<text x="%v" y="%v" text-anchor="end">%v</text>`+"\n",
+			chartWidth-10,
+			chartHeight*float64(len(metricColumns)-1)-4,
+			samples[len(samples)-1].Elapsed.Round(time.Second),
+		)
 	}
 	b.WriteString("</svg>\n")
 	return b.String()

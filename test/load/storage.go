@@ -80,17 +80,26 @@ func (e *clusterStorage) startS3(ctx context.Context, program string) (documents
 		return "", err
 	}
 	address := net.JoinHostPort("127.0.0.1", strconv.Itoa(port[0]))
-	if _, err := e.testEnv.Start("versitygw", program, []string{"--access", s3AccessKey, "--secret", testPIN, "--port", address, "posix", folder}, os.Environ()); err != nil {
+	if _, err := e.testEnv.Start(
+		"versitygw",
+		program,
+		[]string{"--access", s3AccessKey, "--secret", testPIN, "--port", address, "posix", folder},
+		os.Environ(),
+	); err != nil {
 		return "", err
 	}
-	return "s3://rooms/city?endpoint=http://" + address, e.testEnv.WaitFor(ctx, "the S3 store is ready", func(ctx context.Context) (bool, error) {
-		var d net.Dialer
-		c, err := d.DialContext(ctx, "tcp", address)
-		if err != nil {
-			return false, nil //nolint:nilerr // not yet
-		}
-		return true, c.Close()
-	})
+	return "s3://rooms/city?endpoint=http://" + address, e.testEnv.WaitFor(
+		ctx,
+		"the S3 store is ready",
+		func(ctx context.Context) (bool, error) {
+			var d net.Dialer
+			c, err := d.DialContext(ctx, "tcp", address)
+			if err != nil {
+				return false, nil //nolint:nilerr // not yet
+			}
+			return true, c.Close()
+		},
+	)
 }
 
 // startDatabase starts PostgreSQL with its default, durable settings.
@@ -111,12 +120,24 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 		return err
 	}
 	data := filepath.Join(e.postgresDataDir, "data")
-	init := e.postgresCommandLine("initdb", "--pgdata", data, "--username", "postgres", "--auth", "trust", "--encoding", "UTF8", "--locale", "C")
+	init := e.postgresCommandLine(
+		"initdb", "--pgdata", data, "--username", "postgres", "--auth", "trust", "--encoding", "UTF8", "--locale", "C",
+	)
 	if out, err := exec.CommandContext(ctx, init[0], init[1:]...).CombinedOutput(); err != nil { //nolint:gosec // PostgreSQL's own program
 		return fmt.Errorf("initdb: %w: %s", err, lastLine(out))
 	}
 	const each, others = 6, 50 // connections per room (also while it moves to another server), and extra ones
-	run := e.postgresCommandLine("postgres", "-D", data, "-k", e.postgresDataDir, "-c", "listen_addresses=", "-c", fmt.Sprint("max_connections=", each*rooms+others))
+	run := e.postgresCommandLine(
+		"postgres",
+		"-D",
+		data,
+		"-k",
+		e.postgresDataDir,
+		"-c",
+		"listen_addresses=",
+		"-c",
+		fmt.Sprint("max_connections=", each*rooms+others),
+	)
 	if e.database, err = e.testEnv.Start("postgresql", run[0], run[1:], os.Environ()); err != nil {
 		return err
 	}
@@ -159,7 +180,8 @@ func (e *clusterStorage) postgresCommandLine(program string, args ...string) []s
 
 // query runs a statement as the superuser and returns its output, one row per line.
 func (e *clusterStorage) query(ctx context.Context, database, text string) (string, error) {
-	out, err := exec.CommandContext(ctx, "psql", "-XAtq", "-h", e.postgresDataDir, "-U", "postgres", "-d", database, "-c", text).CombinedOutput() //nolint:gosec // statements of this program
+	out, err := exec.CommandContext(ctx, "psql", "-XAtq", "-h", e.postgresDataDir, "-U", "postgres", "-d", database, "-c", text).
+		CombinedOutput() //nolint:gosec // statements of this program
 	if err != nil {
 		return "", fmt.Errorf("%s: %w: %s", text, err, lastLine(out))
 	}

@@ -91,13 +91,18 @@ func (t *ResultTable) writeMarkdown(w io.Writer) error {
 		}
 		fmt.Fprintf(&b, "| %s | %v | %s | %s | %s |\n", r.Benchmark, r.OurResult, comparedWith, ratio, target)
 	}
-	fmt.Fprintf(&b, "\nMeasured on %s at %s: %d cores (%s), %s", t.MeasuredAt.Format("2006-01-02"), t.Commit, t.Machine.Cores, t.Machine.Processor, t.Machine.System)
+	fmt.Fprintf(&b, "\nMeasured on %s at %s: %d cores (%s), %s",
+		t.MeasuredAt.Format("2006-01-02"), t.Commit, t.Machine.Cores, t.Machine.Processor, t.Machine.System)
 	for _, name := range sortedKeys(t.Versions) {
 		fmt.Fprintf(&b, ", %s %s", name, t.Versions[name])
 	}
 	b.WriteString(".")
 	if t.Machine.CoresUsedByOtherPrograms >= 0.5 {
-		fmt.Fprintf(&b, " Other programs used %.1f cores at the start, so times are higher and ratios less reliable than on an idle machine.", t.Machine.CoresUsedByOtherPrograms)
+		fmt.Fprintf(
+			&b,
+			" Other programs used %.1f cores at the start, so times are higher and ratios less reliable than on an idle machine.",
+			t.Machine.CoresUsedByOtherPrograms,
+		)
 	}
 	b.WriteString("\n")
 	for _, m := range t.MissingPrograms {

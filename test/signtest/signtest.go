@@ -66,11 +66,22 @@ func newIdentity(name, issuerName string, key crypto.Signer, endYear int, extens
 	issue := func(c, parent *x509.Certificate, public crypto.PublicKey) *x509.Certificate {
 		return must(x509.ParseCertificate(must(x509.CreateCertificate(rand.Reader, c, parent, public, authorityKey))))
 	}
-	ca := &x509.Certificate{Subject: pkix.Name{CommonName: issuerName}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign,
-		NotBefore: start, NotAfter: start.AddDate(50, 0, 0)}
+	ca := &x509.Certificate{
+		Subject:               pkix.Name{CommonName: issuerName},
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageCRLSign,
+		NotBefore:             start,
+		NotAfter:              start.AddDate(50, 0, 0),
+	}
 	ca = issue(ca, ca, authorityKey.Public())
-	own := &x509.Certificate{Subject: pkix.Name{CommonName: name}, KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment,
-		NotBefore: start, NotAfter: start.AddDate(endYear-start.Year(), 0, 0), ExtraExtensions: extensions}
+	own := &x509.Certificate{
+		Subject:         pkix.Name{CommonName: name},
+		KeyUsage:        x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment,
+		NotBefore:       start,
+		NotAfter:        start.AddDate(endYear-start.Year(), 0, 0),
+		ExtraExtensions: extensions,
+	}
 	return Identity{Key: key, Certificate: issue(own, ca, key.Public()), Issuer: ca, issuerKey: authorityKey}
 }
 
@@ -94,7 +105,12 @@ func (id Identity) RevocationList() []byte {
 
 // RevocationListAt returns a list of the issuer, in DER, that is valid for a week from at.
 func (id Identity) RevocationListAt(at time.Time, revoked ...x509.RevocationListEntry) []byte {
-	list := &x509.RevocationList{Number: big.NewInt(1), ThisUpdate: at, NextUpdate: at.AddDate(0, 0, 7), RevokedCertificateEntries: revoked}
+	list := &x509.RevocationList{
+		Number:                    big.NewInt(1),
+		ThisUpdate:                at,
+		NextUpdate:                at.AddDate(0, 0, 7),
+		RevokedCertificateEntries: revoked,
+	}
 	return must(x509.CreateRevocationList(rand.Reader, list, id.Issuer, id.issuerKey))
 }
 
@@ -148,7 +164,9 @@ func CheckWithPdfsig(t testing.TB, file []byte, signatures int) {
 	t.Helper()
 	prereq.RequirePrograms(t, "pdfsig")
 	out := run(t, "pdfsig", "-nocert", WriteFile(t, "signed.pdf", file))
-	if strings.Count(out, "Signature #") != signatures || strings.Count(out, "Signature is Valid") != signatures || !strings.Contains(out, "- Total document signed") {
+	if strings.Count(out, "Signature #") != signatures ||
+		strings.Count(out, "Signature is Valid") != signatures ||
+		!strings.Contains(out, "- Total document signed") {
 		t.Errorf("want %d valid signatures:\n%s", signatures, out)
 	}
 }

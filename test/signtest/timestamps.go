@@ -25,14 +25,24 @@ import (
 // NewTimestampAuthority returns an identity for timestamps that is valid from 2020 to 2060.
 func NewTimestampAuthority() Identity {
 	usage := must(asn1.Marshal([]asn1.ObjectIdentifier{{1, 3, 6, 1, 5, 5, 7, 3, 8}})) // RFC 3161 wants it critical
-	return newIdentity("Máy chủ cấp dấu thử nghiệm", "CA cấp dấu", RSA(2048), 2060, pkix.Extension{Id: asn1.ObjectIdentifier{2, 5, 29, 37}, Critical: true, Value: usage})
+	return newIdentity("Máy chủ cấp dấu thử nghiệm", "CA cấp dấu", RSA(2048), 2060, pkix.Extension{
+		Id:       asn1.ObjectIdentifier{2, 5, 29, 37},
+		Critical: true,
+		Value:    usage,
+	})
 }
 
 var testPolicy = asn1.ObjectIdentifier{1, 2, 3, 4}
 
 func (id Identity) reply(request *timestamp.Request, at time.Time) []byte {
-	t := timestamp.Timestamp{HashAlgorithm: request.HashAlgorithm, HashedMessage: request.HashedMessage, Nonce: request.Nonce, Time: at,
-		Policy: testPolicy, AddTSACertificate: request.Certificates}
+	t := timestamp.Timestamp{
+		HashAlgorithm:     request.HashAlgorithm,
+		HashedMessage:     request.HashedMessage,
+		Nonce:             request.Nonce,
+		Time:              at,
+		Policy:            testPolicy,
+		AddTSACertificate: request.Certificates,
+	}
 	return must(t.CreateResponseWithOpts(id.Certificate, id.Key, crypto.SHA256))
 }
 
@@ -47,7 +57,10 @@ func (id Identity) TimestampWithoutCertificate(data []byte, at time.Time) []byte
 func (id Identity) token(data []byte, at time.Time, hasCertificate bool) []byte {
 	sum := sha256.Sum256(data)
 	var reply struct{ Status, Token asn1.RawValue }
-	must(asn1.Unmarshal(id.reply(&timestamp.Request{HashAlgorithm: crypto.SHA256, HashedMessage: sum[:], Certificates: hasCertificate}, at), &reply))
+	must(asn1.Unmarshal(
+		id.reply(&timestamp.Request{HashAlgorithm: crypto.SHA256, HashedMessage: sum[:], Certificates: hasCertificate}, at),
+		&reply,
+	))
 	return reply.Token.FullBytes
 }
 
@@ -68,7 +81,8 @@ func (id Identity) ServeWithOpenSSL(t testing.TB) *httptest.Server {
 		if err := os.WriteFile(path, query, 0o600); err != nil {
 			t.Error(err)
 		}
-		reply, err := exec.CommandContext(t.Context(), "openssl", "ts", "-reply", "-config", config, "-queryfile", path).Output() //nolint:gosec // test files
+		reply, err := exec.CommandContext(t.Context(), "openssl", "ts", "-reply", "-config", config, "-queryfile", path).
+			Output() //nolint:gosec // test files
 		if err != nil {
 			t.Errorf("openssl ts: %v", err)
 		}

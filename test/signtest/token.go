@@ -27,7 +27,22 @@ func NewToken(t testing.TB, id Identity) Token {
 	run(t, "softhsm2-util", "--init-token", "--free", "--label", "test", "--pin", PIN, "--so-pin", "13579135")
 	run(t, "softhsm2-util", "--import", key, "--token", "test", "--label", "key", "--id", "01", "--pin", PIN)
 	for objectID, c := range map[string]*x509.Certificate{"01": id.Certificate, "02": id.Issuer} {
-		run(t, "pkcs11-tool", "--module", softHSMLibrary, "--token-label", "test", "--pin", PIN, "--type", "cert", "--id", objectID, "--write-object", WriteFile(t, "c.der", c.Raw))
+		run(
+			t,
+			"pkcs11-tool",
+			"--module",
+			softHSMLibrary,
+			"--token-label",
+			"test",
+			"--pin",
+			PIN,
+			"--type",
+			"cert",
+			"--id",
+			objectID,
+			"--write-object",
+			WriteFile(t, "c.der", c.Raw),
+		)
 	}
 	return Token{dir: filepath.Join(tokens, must(os.ReadDir(tokens))[0].Name()), unplugged: filepath.Join(t.TempDir(), "token")}
 }

@@ -15,7 +15,13 @@ import (
 // to read the document.
 func TestWordUploadSurvivesServerKill(t *testing.T) {
 	prereq.RequirePrograms(t, "soffice")
-	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c := &scenario{
+		Env:          startServer(t),
+		ctx:          t.Context(),
+		t:            t,
+		label:        labelLookup(t),
+		meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026",
+	}
 	home := filepath.Join(c.Dir, "home")
 	if err := os.MkdirAll(filepath.Join(home, "Downloads"), 0o750); err != nil {
 		t.Fatal(err)
@@ -34,7 +40,10 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 				w.tabToAndPressEnter(send, w.label("desk.files_sort")),
 				waitUntilButtonAcceptsInput,
 				w.tabToAndPressEnter(send, w.label("desk.reading_file")),
-				func() error { c.Server.Kill(); return nil },
+				func() error {
+					c.Server.Kill()
+					return nil
+				},
 				func() error { return c.RestartServer(c.ctx) },
 				w.waitForText(w.window, "Tờ trình về việc bổ sung"),
 				w.waitUntilTextGone(w.window, w.label("desk.reading_file")),
@@ -66,9 +75,11 @@ func newWordFile(t *testing.T) []byte {
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
 	for name, part := range map[string]string{
-		"[Content_Types].xml": `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Override PartName="/word/document.xml" ContentType="` + main + `"/></Types>`,
-		"_rels/.rels":         `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="r1" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument" Target="word/document.xml"/></Relationships>`,
-		"word/document.xml":   `<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>` + text + `</w:body></w:document>`,
+		"[Content_Types].xml": `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Override PartName="/word/document.xml" ContentType="` +
+			main + `"/></Types>`,
+		"_rels/.rels": `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="r1" Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument" Target="word/document.xml"/></Relationships>`,
+		"word/document.xml": `<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>` +
+			text + `</w:body></w:document>`,
 	} {
 		w, err := z.Create(name)
 		if err == nil {

@@ -43,7 +43,9 @@ type firstMeeting struct {
 // TestFirstMeetingTakesFewClicks starts with an empty data folder. It sets up the room, and prepares and publishes a
 // meeting with 7 members, 3 guests, 4 items, 4 files, a vote and a document that a department hands in.
 func TestFirstMeetingTakesFewClicks(t *testing.T) {
-	m := &firstMeeting{scenario: &scenario{Env: newEnv(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phien hop thang 1"}}
+	m := &firstMeeting{
+		scenario: &scenario{Env: newEnv(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phien hop thang 1"},
+	}
 	m.StepTimeout *= 4 // a new server compiles its PDF engine on the first upload
 	downloads := filepath.Join(m.Dir, "home", "Downloads")
 	if err := os.MkdirAll(downloads, 0o750); err != nil {
@@ -56,10 +58,18 @@ func TestFirstMeetingTakesFewClicks(t *testing.T) {
 	}
 	t.Setenv("HOME", filepath.Dir(downloads)) // the file chooser starts there
 	for _, s := range []step{
-		{"the room is set up", m.setUpRoom}, {"the secretary signs in", m.signIn}, {"the meeting is created", m.createMeeting},
-		{"the staff is pasted", m.pasteStaff}, {"members and guests are added", m.addParticipants}, {"the agenda is pasted", m.pasteAgenda},
-		{"the files are added", m.addFiles}, {"a document is requested", m.requestDocument}, {"a vote is prepared", m.prepareVote},
-		{"the meeting is published", m.publish}, {"the handed-in document is accepted", m.acceptDocument}, {"the server has it all", m.checkServer},
+		{"the room is set up", m.setUpRoom},
+		{"the secretary signs in", m.signIn},
+		{"the meeting is created", m.createMeeting},
+		{"the staff is pasted", m.pasteStaff},
+		{"members and guests are added", m.addParticipants},
+		{"the agenda is pasted", m.pasteAgenda},
+		{"the files are added", m.addFiles},
+		{"a document is requested", m.requestDocument},
+		{"a vote is prepared", m.prepareVote},
+		{"the meeting is published", m.publish},
+		{"the handed-in document is accepted", m.acceptDocument},
+		{"the server has it all", m.checkServer},
 	} {
 		m.run(s)
 		if t.Failed() {
@@ -74,7 +84,10 @@ func TestFirstMeetingTakesFewClicks(t *testing.T) {
 
 // counted returns a step that counts as one click.
 func (m *firstMeeting) counted(do func() error) func() error {
-	return func() error { m.clicks++; return do() }
+	return func() error {
+		m.clicks++
+		return do()
+	}
 }
 
 func (m *firstMeeting) click(text string, kind ...string) func() error {
@@ -118,7 +131,12 @@ func (m *firstMeeting) guarded(key string, values ...string) func() error {
 // setUpRoom fills in the setup page as a browser would. The first field has the focus; each further field takes a Tab,
 // and sending takes an Enter.
 func (m *firstMeeting) setUpRoom() error {
-	page, err := m.StartServerWithSetupPage(m.ctx, map[string]string{"room": "UBND xã Tân An", "secretary": secretaryName, "pin": secretaryPIN, "again": secretaryPIN})
+	page, err := m.StartServerWithSetupPage(m.ctx, map[string]string{
+		"room":      "UBND xã Tân An",
+		"secretary": secretaryName,
+		"pin":       secretaryPIN,
+		"again":     secretaryPIN,
+	})
 	m.clicks += strings.Count(page, "<input")
 	if err == nil && (m.clicks == 0 || !strings.Contains(page, "autofocus")) {
 		return errors.New("the setup page has no focused field")
@@ -128,44 +146,108 @@ func (m *firstMeeting) setUpRoom() error {
 
 func (m *firstMeeting) signIn() (err error) {
 	m.clicks++ // picking the room from the list, which needs multicast
-	m.secretary, err = m.OpenWindow(m.ctx, harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1366, Height: 768}, "--server", m.API.Address.URL(), "--data", filepath.Join(m.Dir, "secretary"))
+	m.secretary, err = m.OpenWindow(
+		m.ctx,
+		harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1366, Height: 768},
+		"--server",
+		m.API.Address.URL(),
+		"--data",
+		filepath.Join(m.Dir, "secretary"),
+	)
 	if err != nil {
 		return err
 	}
-	return runAll(m.button("join.fingerprint_same"), m.click(m.label("signin.own")), m.see(secretaryName), m.typeText(m.secretary, secretaryPIN), m.key("Return"))
+	return runAll(
+		m.button("join.fingerprint_same"),
+		m.click(m.label("signin.own")),
+		m.see(secretaryName),
+		m.typeText(m.secretary, secretaryPIN),
+		m.key("Return"),
+	)
 }
 
 func (m *firstMeeting) createMeeting() error {
 	write := func(text string) func() error { return m.typeText(m.secretary, text) }
-	return runAll(m.button("desk.new_meeting"), m.see(m.label("desk.create")), write(m.meetingTitle), m.click(m.label("desk.place_hint")), write("Hoi truong"),
-		m.key("Tab"), write(time.Now().AddDate(0, 0, 30).Format("2/1/2006")), m.key("Tab"), write("8h"), m.key("Tab"), write("10h"), m.key("Return"))
+	return runAll(
+		m.button("desk.new_meeting"),
+		m.see(m.label("desk.create")),
+		write(m.meetingTitle),
+		m.click(m.label("desk.place_hint")),
+		write("Hoi truong"),
+		m.key("Tab"),
+		write(time.Now().AddDate(0, 0, 30).Format("2/1/2006")),
+		m.key("Tab"),
+		write("8h"),
+		m.key("Tab"),
+		write("10h"),
+		m.key("Return"),
+	)
 }
 
 func (m *firstMeeting) pasteStaff() error {
-	return runAll(m.button("desk.step_people"), m.copyInOtherProgram(staffList), m.button("desk.paste_people"), m.button("desk.paste_add.other", "10"),
-		m.see(m.label("desk.paste_pins")), m.waitUntilTextGone(m.secretary, "/10"), m.button("desk.copy_list"), m.see(m.label("desk.copied")),
-		func() (err error) { m.pins, err = m.secretary.Clipboard(m.ctx); return err }, m.button("common.done"))
+	return runAll(
+		m.button("desk.step_people"),
+		m.copyInOtherProgram(staffList),
+		m.button("desk.paste_people"),
+		m.button("desk.paste_add.other", "10"),
+		m.see(m.label("desk.paste_pins")),
+		m.waitUntilTextGone(m.secretary, "/10"),
+		m.button("desk.copy_list"),
+		m.see(m.label("desk.copied")),
+		func() (err error) {
+			m.pins, err = m.secretary.Clipboard(m.ctx)
+			return err
+		},
+		m.button("common.done"),
+	)
 }
 
 func (m *firstMeeting) addParticipants() error {
-	return runAll(m.clickCheckbox("Nguyễn Văn An", false), m.clickCheckbox("Ngô Văn Hải", true),
-		m.button("desk.members_with_chairman", "Nguyễn Văn An"), m.see(m.label("desk.did_people.other", "7")),
-		m.clickCheckbox(m.label("desk.not_participants"), false), m.button("role.whole_meeting_guest"), m.see(m.label("desk.did_people.other", "3")),
-		m.screenshot("participants"))
+	return runAll(
+		m.clickCheckbox("Nguyễn Văn An", false),
+		m.clickCheckbox("Ngô Văn Hải", true),
+		m.button("desk.members_with_chairman", "Nguyễn Văn An"),
+		m.see(m.label("desk.did_people.other", "7")),
+		m.clickCheckbox(m.label("desk.not_participants"), false),
+		m.button("role.whole_meeting_guest"),
+		m.see(m.label("desk.did_people.other", "3")),
+		m.screenshot("participants"),
+	)
 }
 
 func (m *firstMeeting) pasteAgenda() error {
-	return runAll(m.copyInOtherProgram(agendaTable), m.button("desk.step_agenda"), m.see(m.label("desk.add_items.other", "4")), m.screenshot("paste"), m.button("desk.add_items.other", "4"))
+	return runAll(
+		m.copyInOtherProgram(agendaTable),
+		m.button("desk.step_agenda"),
+		m.see(m.label("desk.add_items.other", "4")),
+		m.screenshot("paste"),
+		m.button("desk.add_items.other", "4"),
+	)
 }
 
 func (m *firstMeeting) addFiles() error {
-	return runAll(m.button("desk.documents"), m.click(m.label("desk.add_documents")), m.see("Quy che tiep dan.pdf"), m.button("files.all"), m.button("desk.files_send.other", "4"),
-		m.see(m.label("desk.files_sort")), m.screenshot("files"), m.guarded("desk.files_send.other", "4"), m.see(m.label("desk.did_documents.other", "4")))
+	return runAll(
+		m.button("desk.documents"),
+		m.click(m.label("desk.add_documents")),
+		m.see("Quy che tiep dan.pdf"),
+		m.button("files.all"),
+		m.button("desk.files_send.other", "4"),
+		m.see(m.label("desk.files_sort")),
+		m.screenshot("files"),
+		m.guarded("desk.files_send.other", "4"),
+		m.see(m.label("desk.did_documents.other", "4")),
+	)
 }
 
 // requestDocument accepts the proposed person and deadline.
 func (m *firstMeeting) requestDocument() error {
-	return runAll(m.click("Kế hoạch Tết"), m.see(m.label("agenda.item", "3")), m.button("approving.ask"), m.see(m.label("approving.due")), m.key("Return"))
+	return runAll(
+		m.click("Kế hoạch Tết"),
+		m.see(m.label("agenda.item", "3")),
+		m.button("approving.ask"),
+		m.see(m.label("approving.due")),
+		m.key("Return"),
+	)
 }
 
 // prepareVote accepts the proposed kind and rule.
@@ -176,8 +258,14 @@ func (m *firstMeeting) prepareVote() error {
 }
 
 func (m *firstMeeting) publish() error {
-	return runAll(m.button("desk.step_send"), m.see(m.label("desk.channel_app")), m.screenshot("invitation"), m.guarded("desk.next_step", ""),
-		m.guarded("desk.send_as_is"), m.see(m.label("desk.did_publish")))
+	return runAll(
+		m.button("desk.step_send"),
+		m.see(m.label("desk.channel_app")),
+		m.screenshot("invitation"),
+		m.guarded("desk.next_step", ""),
+		m.guarded("desk.send_as_is"),
+		m.see(m.label("desk.did_publish")),
+	)
 }
 
 // screenshot returns a step that saves the window in SCREENSHOT_DIR, if that variable is set.
@@ -191,7 +279,10 @@ func (m *firstMeeting) screenshot(name string) func() error {
 }
 
 // signInThroughAPI signs a person in, and returns the session and the published meeting as that person sees it.
-func (m *firstMeeting) signInThroughAPI(ctx context.Context, name, pin string) (api *harness.Client, id string, state meeting.State, err error) {
+func (m *firstMeeting) signInThroughAPI(
+	ctx context.Context,
+	name, pin string,
+) (api *harness.Client, id string, state meeting.State, err error) {
 	api = m.API.NewSession()
 	var room protocol.RoomInfo
 	if err = api.Call(ctx, http.MethodGet, "/v1/room", nil, &room); err != nil {
@@ -240,8 +331,13 @@ func (m *firstMeeting) checkServer() error {
 	if err != nil {
 		return err
 	}
-	want := []string{"7 members, 3 guests, chair Nguyễn Văn An", "Vũ Minh Đức, 30 min, 1 files, 0 votes", "Lê Văn Cường, 45 min, 2 files, 0 votes",
-		"Phạm Thị Dung, 20 min, 1 files, 0 votes", "Trần Thị Bình, 25 min, 1 files, 1 votes"}
+	want := []string{
+		"7 members, 3 guests, chair Nguyễn Văn An",
+		"Vũ Minh Đức, 30 min, 1 files, 0 votes",
+		"Lê Văn Cường, 45 min, 2 files, 0 votes",
+		"Phạm Thị Dung, 20 min, 1 files, 0 votes",
+		"Trần Thị Bình, 25 min, 1 files, 1 votes",
+	}
 	var got []string
 	err = m.WaitFor(m.ctx, "the server has the meeting", func(ctx context.Context) (bool, error) {
 		state, err := api.MeetingState(ctx, id)
@@ -274,7 +370,8 @@ func summarize(s meeting.State) []string {
 	for _, id := range s.Agenda {
 		i := s.Items[id]
 		content := s.Contents[id]
-		lines = append(lines, fmt.Sprintf("%s, %d min, %d files, %d votes", s.People[i.Details.Reporter].Name, i.Minutes, len(content.Documents), len(content.Votes)))
+		lines = append(lines, fmt.Sprintf("%s, %d min, %d files, %d votes",
+			s.People[i.Details.Reporter].Name, i.Minutes, len(content.Documents), len(content.Votes)))
 	}
 	return lines
 }

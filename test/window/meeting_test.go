@@ -157,7 +157,10 @@ func (c *scenario) killServerWhileDrawing() error {
 	spec.Name = "second-device"
 	var other *harness.Window
 	return runAll(
-		func() error { c.Server.Kill(); return nil },
+		func() error {
+			c.Server.Kill()
+			return nil
+		},
 		func() error { return d.Drag(c.ctx, secondDrawnLine...) },
 		c.waitForLine(d, secondDrawnLine),
 		c.waitForText(d, c.label("state.offline_short")),
@@ -165,7 +168,18 @@ func (c *scenario) killServerWhileDrawing() error {
 		c.waitUntilTextGone(d, c.label("state.offline_short")),
 		func() (err error) {
 			at := c.API.Address.URL()
-			other, err = c.OpenWindow(c.ctx, spec, "--server", at, "--as", who.ID, "--pin", who.PIN, "--data", filepath.Join(c.Dir, spec.Name))
+			other, err = c.OpenWindow(
+				c.ctx,
+				spec,
+				"--server",
+				at,
+				"--as",
+				who.ID,
+				"--pin",
+				who.PIN,
+				"--data",
+				filepath.Join(c.Dir, spec.Name),
+			)
 			return err
 		},
 		func() error { return c.press(other, c.label("attendance.i_am_here"))() },

@@ -32,7 +32,10 @@ const (
 func TestMobileDriver(t *testing.T) {
 	t.Parallel()
 	s := &tabletScenario{scenario: &scenario{
-		Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t),
+		Env:           startServer(t),
+		ctx:           t.Context(),
+		t:             t,
+		label:         labelLookup(t),
 		meetingTitle:  "Phiên họp thường kỳ tháng 11 năm 2026",
 		itemTitle:     "Báo cáo tình hình kinh tế",
 		documentTitle: "14 trang",
@@ -62,7 +65,12 @@ func (s *tabletScenario) openDocument() (err error) {
 		return err
 	}
 	d := s.delegate
-	steps := []func() error{s.resize(tabletLongSide, tabletShortSide), s.tap(d, s.label("join.fingerprint_same")), s.tap(d, who.Name), s.tap(d, s.label("signin.own"))}
+	steps := []func() error{
+		s.resize(tabletLongSide, tabletShortSide),
+		s.tap(d, s.label("join.fingerprint_same")),
+		s.tap(d, who.Name),
+		s.tap(d, s.label("signin.own")),
+	}
 	for _, digit := range who.PIN {
 		steps = append(steps, s.tap(d, string(digit)))
 	}
@@ -87,7 +95,10 @@ func (s *tabletScenario) resize(width, height int) func() error {
 }
 
 func (s *tabletScenario) send(event string) func() error {
-	return func() error { _, err := s.delegate.SendDeviceEvent(event); return err }
+	return func() error {
+		_, err := s.delegate.SendDeviceEvent(event)
+		return err
+	}
 }
 
 func (s *tabletScenario) waitForKeyboard(want bool) func() error {
@@ -101,7 +112,13 @@ func (s *tabletScenario) waitForKeyboard(want bool) func() error {
 
 func (s *tabletScenario) goBack() error {
 	d := s.delegate
-	return runAll(s.waitForKeyboard(false), s.send("back"), s.waitUntilTextGone(d, s.label("reader.pen")), s.tap(d, s.documentTitle), s.waitForText(d, "1/14"))
+	return runAll(
+		s.waitForKeyboard(false),
+		s.send("back"),
+		s.waitUntilTextGone(d, s.label("reader.pen")),
+		s.tap(d, s.documentTitle),
+		s.waitForText(d, "1/14"),
+	)
 }
 
 // typeOnSoftKeyboard types as a Telex keyboard does, which deletes letters and sends them again with accents.
@@ -194,7 +211,10 @@ func (s *tabletScenario) killInBackground() error {
 			}
 			return nil
 		},
-		func() error { s.Server.Kill(); return nil },
+		func() error {
+			s.Server.Kill()
+			return nil
+		},
 		s.tap(d, s.label("vote.option.approve")),
 		s.press(d, s.label("vote.send")),
 		s.waitForText(d, s.label("vote.waiting")),
@@ -203,9 +223,13 @@ func (s *tabletScenario) killInBackground() error {
 		s.waitForText(d, s.label("ink.read")),
 		func() error { return d.Drag(s.ctx, firstDrawnLine...) },
 		s.waitForLine(d, firstDrawnLine),
-		s.tap(d, s.label("ink.read")), s.waitUntilTextGone(d, s.label("ink.read")), // shows that the client has handled the end of the stroke
+		// shows that the client has handled the end of the stroke
+		s.tap(d, s.label("ink.read")), s.waitUntilTextGone(d, s.label("ink.read")),
 		s.send("suspend"),
-		func() error { d.Client.Kill(); return nil },
+		func() error {
+			d.Client.Kill()
+			return nil
+		},
 	)
 }
 

@@ -46,7 +46,11 @@ func TestMonkey(t *testing.T) {
 			t.Fatal(err)
 		}
 		seed := *monkeySeed + uint64(i) //nolint:gosec // i is small
-		monkeys = append(monkeys, &randomInputSender{Window: w, rand: rand.New(rand.NewPCG(seed, seed)), cancelLabel: labelLookup(t)("fyne.Cancel")})
+		monkeys = append(monkeys, &randomInputSender{
+			Window:      w,
+			rand:        rand.New(rand.NewPCG(seed, seed)),
+			cancelLabel: labelLookup(t)("fyne.Cancel"),
+		})
 	}
 	until := time.Now().Add(*monkeyDuration)
 	var wg sync.WaitGroup

@@ -41,8 +41,11 @@ type pictureTour struct {
 // `make pictures` sets PICTURES_DIR to keep the pictures.
 func TestPicturesOfTheSampleRoom(t *testing.T) {
 	t.Setenv("TZ", "Asia/Ho_Chi_Minh")
-	p := &pictureTour{scenario: &scenario{Env: newEnv(t), ctx: t.Context(), t: t, label: labelLookup(t)},
-		dir: cmp.Or(os.Getenv("PICTURES_DIR"), t.TempDir()), sessions: map[string]*harness.Client{}}
+	p := &pictureTour{
+		scenario: &scenario{Env: newEnv(t), ctx: t.Context(), t: t, label: labelLookup(t)},
+		dir:      cmp.Or(os.Getenv("PICTURES_DIR"), t.TempDir()),
+		sessions: map[string]*harness.Client{},
+	}
 	p.run(
 		step{"the room starts", p.startRoom},
 		step{"the secretary prepares", p.showDesk},
@@ -123,7 +126,11 @@ func (p *pictureTour) startSitting() error {
 			meeting.GivePresenter{Item: budgetItem, To: "tuong"}, meeting.GiveFloor{Item: budgetItem, To: "trach", Seconds: 600}),
 		p.sendAsEach(p.members[13:16], meeting.RequestFloor{Item: budgetItem, Type: floor.NewPoint}),
 		p.send("van", meeting.TakeNote{Item: budgetItem, Note: "n1", Text: "Dự toán thu năm 2027 là 48.350 tỷ đồng, tăng 6,1%."},
-			meeting.TakeNote{Item: budgetItem, Note: "n2", Text: "Thu tiền sử dụng đất chưa đạt do hai khu đất phải điều chỉnh quy hoạch."}),
+			meeting.TakeNote{
+				Item: budgetItem,
+				Note: "n2",
+				Text: "Thu tiền sử dụng đất chưa đạt do hai khu đất phải điều chỉnh quy hoạch.",
+			}),
 		p.open(&p.chair, harness.WindowSpec{Name: "chair", Role: "chair", Width: 1180, Height: 820}),
 		p.open(&p.projector, harness.WindowSpec{Name: "projector", Role: "projector", Width: 1280, Height: 720}),
 		func() error { return p.delegate.PressButton(p.ctx, p.label("agenda.enter_presented")) },
@@ -201,7 +208,10 @@ func (p *pictureTour) conclude() error {
 }
 
 func (p *pictureTour) open(w **harness.Window, spec harness.WindowSpec) func() error {
-	return func() (err error) { *w, err = p.OpenWindow(p.ctx, spec); return err }
+	return func() (err error) {
+		*w, err = p.OpenWindow(p.ctx, spec)
+		return err
+	}
 }
 
 func (p *pictureTour) openPlace(w *harness.Window, key string) func() error {
@@ -253,7 +263,10 @@ func (p *pictureTour) save(w *harness.Window, name, text string) func() error {
 	return func() error {
 		var path string
 		return runAll(p.waitForText(w, text), func() error { return w.MovePointerAway(p.ctx) },
-			func() (err error) { path, err = p.capture(w); return err },
+			func() (err error) {
+				path, err = p.capture(w)
+				return err
+			},
 			func() error {
 				return p.convert(path, "+dither", "-colors", "255", "-strip", "PNG8:"+filepath.Join(p.dir, name+".png"))
 			})

@@ -34,7 +34,10 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 				c.chooseFromMenu(d, "common.more_actions", "service.title"),
 				c.tap(d, c.label("service.kind.water")),
 				c.waitForText(d, c.label("service.state.called")),
-				func() error { c.Server.Kill(); return nil },
+				func() error {
+					c.Server.Kill()
+					return nil
+				},
 				c.tap(d, c.label("service.kind.pen")),
 				func() error { return c.RestartServer(c.ctx) },
 				c.chooseFromMenu(s, "common.more_actions", "service.title"),
@@ -52,7 +55,10 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 				c.typeText(s, "De nghi bo sung so lieu"),
 				c.pressKeys(s, "Return"),
 				c.waitForText(s, "De nghi bo sung so lieu"),
-				func() error { c.Server.Kill(); return nil },
+				func() error {
+					c.Server.Kill()
+					return nil
+				},
 				c.typeText(s, "Ghi khi mat mang"),
 				c.pressKeys(s, "Return"),
 				func() error { return c.RestartServer(c.ctx) },

@@ -30,7 +30,10 @@ type scenario struct {
 func TestTypicalMeeting(t *testing.T) {
 	t.Parallel()
 	c := &scenario{
-		Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t),
+		Env:           startServer(t),
+		ctx:           t.Context(),
+		t:             t,
+		label:         labelLookup(t),
 		meetingTitle:  "Phiên họp thường kỳ tháng 11 năm 2026",
 		itemTitle:     "Báo cáo tình hình kinh tế",
 		documentTitle: "14 trang",
@@ -128,7 +131,10 @@ func (c *scenario) press(w *harness.Window, label string) func() error {
 
 // waitForText returns a step that waits for a text.
 func (c *scenario) waitForText(w *harness.Window, text string) func() error {
-	return func() error { _, err := w.Find(c.ctx, text); return err }
+	return func() error {
+		_, err := w.Find(c.ctx, text)
+		return err
+	}
 }
 
 func (c *scenario) waitUntilTextGone(w *harness.Window, text string) func() error {

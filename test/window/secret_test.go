@@ -33,7 +33,16 @@ const secretVoteID, secretVoteQuestion = meeting.VoteID("secret"), "Thông qua v
 // independent program recounts the ballot list.
 func TestSecretVote(t *testing.T) {
 	t.Parallel()
-	s := &secretVote{screenshotsBefore: map[*harness.Window]*image.RGBA{}, scenario: &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}}
+	s := &secretVote{
+		screenshotsBefore: map[*harness.Window]*image.RGBA{},
+		scenario: &scenario{
+			Env:          startServer(t),
+			ctx:          t.Context(),
+			t:            t,
+			label:        labelLookup(t),
+			meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026",
+		},
+	}
 	s.run(
 		step{"the vote is prepared", s.startItemWithVote},
 		step{"three voters open their windows", s.openWindows},
@@ -106,13 +115,19 @@ func (s *secretVote) showQuestion() error {
 		s.press(s.chair, s.label("vote.chair.pose")),
 		s.waitForText(s.chair, s.label("vote.chair.open")),
 		s.captureScreensBeforeVote,
-		func() error { s.maybeSaveScreenshots("posed"); return nil },
+		func() error {
+			s.maybeSaveScreenshots("posed")
+			return nil
+		},
 		s.press(s.chair, s.label("vote.chair.open")),
 		s.waitForText(s.delegate, secretVoteQuestion),
 		s.waitForText(s.secondDelegate, s.label("vote.secret_promise")),
 		s.waitForText(s.chair, s.label("vote.option.approve")), // the chair votes too
 		s.waitBallotDrawn(s.delegate), s.waitBallotDrawn(s.secondDelegate), s.waitBallotDrawn(s.chair),
-		func() error { s.maybeSaveScreenshots("open"); return nil },
+		func() error {
+			s.maybeSaveScreenshots("open")
+			return nil
+		},
 	)
 }
 
@@ -155,7 +170,10 @@ func (s *secretVote) castBallotsDuringCrash() error {
 		s.selectOption(s.chair, "vote.option.approve"),
 		s.selectOption(s.delegate, "vote.option.approve"),
 		s.selectOption(s.secondDelegate, "vote.option.disapprove"),
-		func() error { s.maybeSaveScreenshots("confirm"); return nil },
+		func() error {
+			s.maybeSaveScreenshots("confirm")
+			return nil
+		},
 		s.press(s.chair, s.label("vote.send")),
 		func() error {
 			return s.WaitFor(s.ctx, "the chair has a credential", func(ctx context.Context) (bool, error) {
@@ -163,12 +181,18 @@ func (s *secretVote) castBallotsDuringCrash() error {
 				return v.Voted.Len() > 0, err
 			})
 		},
-		func() error { s.Server.Kill(); return nil },
+		func() error {
+			s.Server.Kill()
+			return nil
+		},
 		s.press(s.delegate, s.label("vote.send")),
 		s.press(s.secondDelegate, s.label("vote.send")),
 		s.waitForText(s.delegate, waits),
 		s.waitForText(s.secondDelegate, waits),
-		func() error { s.maybeSaveScreenshots("killed"); return nil },
+		func() error {
+			s.maybeSaveScreenshots("killed")
+			return nil
+		},
 	)
 }
 
@@ -185,7 +209,10 @@ func (s *secretVote) restartServerAndWaitForBallots() error {
 		s.waitForText(s.delegate, s.label("vote.counted")),
 		s.waitForText(s.secondDelegate, s.label("vote.counted")),
 		s.waitForText(s.chair, s.label("vote.counted")), // in a notice, which need not be dismissed
-		func() error { s.maybeSaveScreenshots("counted"); return nil },
+		func() error {
+			s.maybeSaveScreenshots("counted")
+			return nil
+		},
 		s.tap(s.delegate, s.label("vote.dismiss")),
 		s.tap(s.secondDelegate, s.label("vote.dismiss")),
 	)
@@ -197,7 +224,10 @@ func (s *secretVote) announceResult() error {
 	return runAll(
 		s.press(s.chair, closeLabel), // everybody present has voted, so nothing is asked
 		s.waitForText(s.chair, announceLabel),
-		func() error { s.maybeSaveScreenshots("closed"); return nil },
+		func() error {
+			s.maybeSaveScreenshots("closed")
+			return nil
+		},
 		func() error {
 			if s.delegate.ShowsText(s.ctx, s.label("vote.result")) {
 				return errors.New("a delegate sees a result before it was announced")
@@ -227,7 +257,13 @@ func (s *secretVote) recountBallotList() error {
 		return err
 	}
 	var list protocol.BallotList
-	err := s.API.Call(s.ctx, "GET", fmt.Sprintf("/v1/meetings/%s/items/%s/votes/%s/ballots", s.meetingID, s.itemID, secretVoteID), nil, &list)
+	err := s.API.Call(
+		s.ctx,
+		"GET",
+		fmt.Sprintf("/v1/meetings/%s/items/%s/votes/%s/ballots", s.meetingID, s.itemID, secretVoteID),
+		nil,
+		&list,
+	)
 	if err != nil {
 		return err
 	}
@@ -247,7 +283,8 @@ func (s *secretVote) recountBallotList() error {
 	if err := os.WriteFile(file, data, 0o600); err != nil {
 		return err
 	}
-	out, err := exec.CommandContext(s.ctx, filepath.Join(s.BinDir, "phonghop-server"), "verify-vote", file).CombinedOutput() //nolint:gosec // a fixed program
+	out, err := exec.CommandContext(s.ctx, filepath.Join(s.BinDir, "phonghop-server"), "verify-vote", file).
+		CombinedOutput() //nolint:gosec // a fixed program
 	s.t.Logf("%s", out)
 	return err
 }

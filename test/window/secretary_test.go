@@ -27,7 +27,13 @@ type keyboardSession struct {
 // TestPrepareMeetingWithKeyboardOnly copies an earlier meeting, imports 20 documents into the agenda items, and
 // publishes the new meeting. It logs the number of steps, the number of key presses and the waiting time.
 func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
-	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c := &scenario{
+		Env:          startServer(t),
+		ctx:          t.Context(),
+		t:            t,
+		label:        labelLookup(t),
+		meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026",
+	}
 	home := filepath.Join(c.Dir, "home")
 	if err := writeDocuments(filepath.Join(home, "Downloads")); err != nil {
 		t.Fatal(err)

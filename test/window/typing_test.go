@@ -11,7 +11,13 @@ import (
 // and commits the last word by clicking a button.
 func TestVietnameseInputMethods(t *testing.T) {
 	prereq.SkipOrFailIfMissing(t, harness.CheckInputMethodTools())
-	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
+	c := &scenario{
+		Env:          startServer(t),
+		ctx:          t.Context(),
+		t:            t,
+		label:        labelLookup(t),
+		meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026",
+	}
 	for _, k := range []harness.InputMethod{harness.IBus, harness.Fcitx} {
 		c.run(step{string(k), func() error { return c.typeTitlesWithInputMethod(k) }})
 	}

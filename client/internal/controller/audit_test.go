@@ -16,7 +16,11 @@ import (
 func (d *testDevice) auditRecords(t *testing.T, person, categories string) []protocol.AuditRecord {
 	t.Helper()
 	pages := make(chan protocol.AuditLog, 1)
-	fetch(d, protocol.ReadAuditLog.At().Query("person", person).Query("category", categories), func(page protocol.AuditLog, _ error) { pages <- page })
+	fetch(
+		d,
+		protocol.ReadAuditLog.At().Query("person", person).Query("category", categories),
+		func(page protocol.AuditLog, _ error) { pages <- page },
+	)
 	return (<-pages).Records
 }
 

@@ -64,10 +64,15 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 		t.Error("no picture of an ordinary file may be stored")
 	}
 
-	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: meeting.Handling{Recall: meeting.RecallAfterItem}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{
+		Item:     m.item,
+		Document: m.doc,
+		Handling: meeting.Handling{Recall: meeting.RecallAfterItem},
+	}))
 	reader.waitFor("only watermarked pages", func() bool {
 		marked, ok := s.CachedPageImage(ref, 1, protocol.WidthLarge)
-		return ok && !bytes.Equal(marked, clean) && s.CachedImageWidth(ref, 2) > 0 && cachedParts(t, dir) <= 4 // with the small image of the presented page
+		// with the small image of the presented page
+		return ok && !bytes.Equal(marked, clean) && s.CachedImageWidth(ref, 2) > 0 && cachedParts(t, dir) <= 4
 	})
 	if _, ok := s.CachedPageText(ref, 1); ok || reader.Reader.SearchResults(m.id).HitCount > 0 {
 		t.Error("the device still has the text")
@@ -104,32 +109,49 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			secretary.mustSucceed(err)
 			copied := secretary.Agenda.Meeting(m.id).Items[0].Documents[1].ID
 			if !seesRules {
-				secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}))
+				secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
+					ID:         m.item,
+					Restricted: true,
+					Audience:   []meeting.PersonID{servertest.Chair},
+				}))
 			}
 			d.signIn(r, servertest.Delegate, false)
 			d.Device.OpenMeeting(m.id)
 			d.Library.Open()
 			d.waitForOnlyDocument(shelf.Place)
 			var doc *reader.Document
-			load := func() bool { doc, err = d.Reader.Document(shelf.MeetingID, shelf.Item, hash); return doc != nil }
+			load := func() bool {
+				doc, err = d.Reader.Document(shelf.MeetingID, shelf.Item, hash)
+				return doc != nil
+			}
 			d.waitFor("the document", load)
 			open := doc
 			_, err = open.PageImage(t.Context(), 1, protocol.WidthLarge)
 			d.mustSucceed(err)
 			d.waitFor("the text", func() bool { return d.searchAndWait(shelf.MeetingID, reader.SearchScope{}, "bao cao").HitCount > 0 })
 			hasExcerpt := func(v reader.MeetingSearchView) bool {
-				return slices.ContainsFunc(v.Meetings, func(m protocol.MeetingMatch) bool { return m.Meeting.ID == shelf.MeetingID && m.Pages > 0 })
+				return slices.ContainsFunc(v.Meetings, func(m protocol.MeetingMatch) bool {
+					return m.Meeting.ID == shelf.MeetingID && m.Pages > 0
+				})
 			}
 			d.waitFor("the index", func() bool { return hasExcerpt(d.findMeetingsAndWait(reader.MeetingFilter{}, "bao cao")) })
 			d.mustSucceed(d.Reader.OpenDocument(shelf.MeetingID, shelf.Item, shelf.Document, 0, 1))
 			d.mustSucceed(d.Reader.ToggleBookmark(shelf.MeetingID, d.Reader.CurrentPosition(shelf.MeetingID)))
 			d.waitFor("the bookmark", func() bool { return len(d.annotatedPages(shelf.MeetingID)) > 0 })
 
-			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: copied, Handling: meeting.Handling{Watermark: true}}))
+			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{
+				Item:     m.item,
+				Document: copied,
+				Handling: meeting.Handling{Watermark: true},
+			}))
 			d.waitFor("the open document to close", open.IsWithheld)
 			if seesRules {
 				d.waitFor("the watermarked copy", func() bool {
-					_, err := d.Device.CurrentLogin().Session.DocumentInfo(t.Context(), session.DocumentRef{Meeting: m.id, Item: m.item, Hash: hash})
+					_, err := d.Device.CurrentLogin().Session.DocumentInfo(t.Context(), session.DocumentRef{
+						Meeting: m.id,
+						Item:    m.item,
+						Hash:    hash,
+					})
 					return err == nil
 				})
 			} else if open.CachedImageWidth(1) > 0 {
@@ -149,7 +171,9 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			}
 
 			secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: copied}))
-			d.waitFor("the end of the block, without opening the document", func() bool { return d.Reader.HasCover(shelf.MeetingID, shelf.Item, hash) })
+			d.waitFor("the end of the block, without opening the document", func() bool {
+				return d.Reader.HasCover(shelf.MeetingID, shelf.Item, hash)
+			})
 			d.waitFor("the document to return", load)
 		})
 	}
@@ -165,9 +189,16 @@ func TestBlockedDocumentIsNotWaitingForItsDownload(t *testing.T) { // [A23]
 	other := desk.ItemForm{Title: "Nhân sự", Kind: meeting.ItemReport, Restricted: true}
 	item, err := secretary.MeetingAdmin.AddItem(plain.id, other, "")
 	secretary.mustSucceed(err)
-	copied, err := secretary.Library.Copy(library.Source{Place: library.Place{MeetingID: plain.id, Item: plain.item}, Document: plain.doc}, library.Place{MeetingID: plain.id, Item: item})
+	copied, err := secretary.Library.Copy(
+		library.Source{Place: library.Place{MeetingID: plain.id, Item: plain.item}, Document: plain.doc},
+		library.Place{MeetingID: plain.id, Item: item},
+	)
 	secretary.mustSucceed(err)
-	secretary.mustSucceed(secretary.Device.Submit(plain.id, meeting.SetDocumentHandling{Item: item, Document: copied, Handling: meeting.Handling{Watermark: true}}))
+	secretary.mustSucceed(secretary.Device.Submit(plain.id, meeting.SetDocumentHandling{
+		Item:     item,
+		Document: copied,
+		Handling: meeting.Handling{Watermark: true},
+	}))
 	secretary.waitFor("the rules", func() bool { return secretary.Agenda.Meeting(plain.id).Status.PendingCommands == 0 })
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(plain.id)
@@ -229,11 +260,18 @@ func TestCopiedMeetingKeepsTheTimeOfRecall(t *testing.T) {
 	d.signIn(r, servertest.Secretary, false)
 	file := samplePDF("Báo cáo", 1)
 	file.Handling.Recall = meeting.RecallAfterItem
-	id, err := d.MeetingAdmin.CopyMeeting(openTestMeetingWith(d, file).id, desk.MeetingForm{Title: "Phiên sau"}, desk.CopyOptions{OtherItems: true, OtherDocuments: true})
+	id, err := d.MeetingAdmin.CopyMeeting(
+		openTestMeetingWith(d, file).id,
+		desk.MeetingForm{Title: "Phiên sau"},
+		desk.CopyOptions{OtherItems: true, OtherDocuments: true},
+	)
 	d.mustSucceed(err)
 	d.waitFor("the copy", func() bool {
 		v := d.Agenda.Meeting(id)
-		return v.Status.PendingCommands == 0 && len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Items[0].Documents[0].Handling.Recall == meeting.RecallAfterItem
+		return v.Status.PendingCommands == 0 &&
+			len(v.Items) == 1 &&
+			len(v.Items[0].Documents) == 1 &&
+			v.Items[0].Documents[0].Handling.Recall == meeting.RecallAfterItem
 	})
 }
 
@@ -250,7 +288,11 @@ func TestCoverWorksOfflineIsNoOpeningAndEndsWithConfidentiality(t *testing.T) {
 	if img, err := d.Reader.Cover(t.Context(), m.id, m.item, m.documentHash); err != nil || img.Rect.Dx() != protocol.WidthSmall {
 		t.Fatal("no cover without the server:", err)
 	}
-	d.mustSucceed(d.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: meeting.Handling{Watermark: true}}))
+	d.mustSucceed(d.Device.Submit(m.id, meeting.SetDocumentHandling{
+		Item:     m.item,
+		Document: m.doc,
+		Handling: meeting.Handling{Watermark: true},
+	}))
 	d.waitFor("the cover to be refused", func() bool {
 		_, err := d.Reader.Cover(t.Context(), m.id, m.item, m.documentHash)
 		return device.ErrorCode(err) == protocol.CodeNotFound

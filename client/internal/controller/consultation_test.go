@@ -46,8 +46,14 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 		secretary.Device.Send(protocol.RenameRoom.With(roster.SetRoomName{Name: "Ủy ban nhân dân xã Tân Minh"}).Call, nil, done)
 	}))
 	opinions := consultations.Desk{Service: secretary.Consultations}
-	id, err := opinions.Save("", consultations.Draft{Leader: servertest.Chair, Chairman: servertest.Chair, PlanConsultation: meeting.PlanConsultation{
-		Title: "Kế hoạch phòng, chống thiên tai", Questions: []string{"Thông qua dự thảo Kế hoạch", "Bố trí 350 triệu đồng"}, Workdays: 2}})
+	id, err := opinions.Save(
+		"",
+		consultations.Draft{Leader: servertest.Chair, Chairman: servertest.Chair, PlanConsultation: meeting.PlanConsultation{
+			Title:     "Kế hoạch phòng, chống thiên tai",
+			Questions: []string{"Thông qua dự thảo Kế hoạch", "Bố trí 350 triệu đồng"},
+			Workdays:  2,
+		}},
+	)
 	secretary.mustSucceed(err)
 	secretary.mustSucceed(opinions.SetMembers(id, []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest}))
 	secretary.MeetingAdmin.AttachFile(id, meeting.ConsultationItem, samplePDF("Tờ trình", 2))
@@ -59,7 +65,9 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 	v := chair.waitForConsultation(id, "the submission", func(v consultations.View) bool { return v.Stage == meeting.StageSubmitted })
 	chair.mustSucceed(chair.Device.Submit(id, meeting.SendConsultation{Submission: v.Submissions}))
 	for _, d := range []*testDevice{secretary, chair, member} {
-		d.waitForConsultation(id, "the request", func(v consultations.View) bool { return v.AcceptsAnswers && v.Stage == meeting.StageOpen })
+		d.waitForConsultation(id, "the request", func(v consultations.View) bool {
+			return v.AcceptsAnswers && v.Stage == meeting.StageOpen
+		})
 	}
 	if len(member.Votes.ActiveBallots())+len(member.Device.SessionView().MeetingList) > 0 {
 		t.Error("the consultation appears as a meeting or as a vote")
@@ -78,22 +86,35 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	uploaded := make(chan secretariat.AnswerFile, 1)
 	member.Consultations.UploadAnswerFile(id, samplePDF("Góp ý", 1), func(f secretariat.AnswerFile, _ desk.Upload) { uploaded <- f })
 	member.waitFor("the upload", func() bool { return len(uploaded) > 0 })
-	member.mustSucceed(member.Device.Submit(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị 300 triệu đồng."}}, File: <-uploaded, Late: true}))
+	member.mustSucceed(member.Device.Submit(id, meeting.AnswerConsultation{
+		Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị 300 triệu đồng."}},
+		File:    <-uploaded,
+		Late:    true,
+	}))
 	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent })
 	form := signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: mustFetch(member, protocol.CreateAnswerForm.At(id))}
 	expectErrorCode(t, member.signWithKey(r, form, "Đỗ Khắc Tường"), protocol.CodeCertificateReused)
 	member.mustSucceed(member.signWithKey(r, form, "Lưu Thị Hoài Ngân"))
 
-	chair.mustSucceed(chair.Device.Submit(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}, Late: true}))
+	chair.mustSucceed(chair.Device.Submit(id, meeting.AnswerConsultation{
+		Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}},
+		Late:    true,
+	}))
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemoveParticipant{Person: servertest.Guest}))
-	secretary.waitForConsultation(id, "all answers", func(v consultations.View) bool { return v.CanClose && v.Members[1].Answer.IsSigned() })
+	secretary.waitForConsultation(id, "all answers", func(v consultations.View) bool {
+		return v.CanClose && v.Members[1].Answer.IsSigned()
+	})
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.CloseConsultation{}))
 	chair.Device.OpenMeeting(id)
 	v := chair.waitForConsultation(id, "the result", func(v consultations.View) bool { return len(v.AnswerDocuments) == 2 })
 	if v.Questions[0].Result.Verdict != poll.Passed || v.Questions[1].Result.Verdict != poll.Failed {
 		t.Errorf("%+v", v.Questions)
 	}
-	signedForm := chair.readOfficial(t, officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Item: meeting.ConsultationItem}, Hash: v.AnswerDocuments[0].Hash})
+	signedForm := chair.readOfficial(t, officialdocs.Target{
+		Meeting: id,
+		Ref:     meeting.OfficialRef{Item: meeting.ConsultationItem},
+		Hash:    v.AnswerDocuments[0].Hash,
+	})
 	issueSummary(t, r, id, secretary, chair)
 
 	opinions := consultations.Desk{Service: secretary.Consultations}
@@ -106,12 +127,17 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	secretary.mustSucceed(awaitError(func(done func(error)) { opinions.AddToAgenda(next, opinions.Offers(next)[0], done) }))
 	secretary.waitFor("the item with the summary", func() bool {
 		items := secretary.Agenda.Meeting(next).Items
-		return len(items) == 2 && len(items[0].Documents) == 1 && strings.HasSuffix(items[0].Documents[0].Title, "số 01/BC-UBND") && len(opinions.Offers("another")) == 0
+		return len(items) == 2 &&
+			len(items[0].Documents) == 1 &&
+			strings.HasSuffix(items[0].Documents[0].Title, "số 01/BC-UBND") &&
+			len(opinions.Offers("another")) == 0
 	})
 	secretary.waitFor("the vote on the question that did not pass, with the request's documents", func() bool {
 		s := secretary.Device.SessionView().Meetings[next]
 		referred := s.Contents[s.Agenda[1]]
-		return len(referred.Votes) == 1 && referred.Votes[0].Plan.Question == v.Questions[1].Text && len(referred.Documents) == len(v.Documents)
+		return len(referred.Votes) == 1 &&
+			referred.Votes[0].Plan.Question == v.Questions[1].Text &&
+			len(referred.Documents) == len(v.Documents)
 	})
 	signtest.CheckWithPdfsig(t, signedForm, 1)
 }
@@ -122,18 +148,32 @@ func issueSummary(t *testing.T, r *servertest.Room, id string, secretary, chair 
 	await := func(d *testDevice, step official.Step) (v officialdocs.View) {
 		d.waitFor("the step "+string(step), func() bool {
 			v = d.Official.Document(id, ref)
-			return v.InSync && v.Step == step && slices.ContainsFunc(append(d.Official.Inbox(), d.Official.Issued()...), func(e officialdocs.InboxEntry) bool { return e.Ref == ref && e.Step == step })
+			return v.InSync &&
+				v.Step == step &&
+				slices.ContainsFunc(
+					append(d.Official.Inbox(), d.Official.Issued()...),
+					func(e officialdocs.InboxEntry) bool { return e.Ref == ref && e.Step == step },
+				)
 		})
 		return v
 	}
 	r.AddOffice()
-	issuing := org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BC-UBND", Signer: servertest.Chair, Capacity: []org.CapacityLine{{Title: "Chủ tịch"}}}
+	issuing := org.Issuing{
+		Issuer:   official.CommitteeUnit,
+		Symbol:   "BC-UBND",
+		Signer:   servertest.Chair,
+		Capacity: []org.CapacityLine{{Title: "Chủ tịch"}},
+	}
 	secretary.mustSucceed(awaitError(func(done func(error)) {
 		secretary.Official.Configure(await(secretary, official.StepSubmit).Target, official.Settings{Issuing: issuing}, nil, done)
 	}))
 	sign := func(d *testDevice, step official.Step, name string) {
 		v := await(d, step)
-		d.mustSucceed(d.signWithKey(r, signing.Document{MeetingID: id, Ref: ref, SigningTarget: protocol.SigningTarget{Version: 1, Hash: v.Hash, Role: v.SignerRole}}, name))
+		d.mustSucceed(d.signWithKey(
+			r,
+			signing.Document{MeetingID: id, Ref: ref, SigningTarget: protocol.SigningTarget{Version: 1, Hash: v.Hash, Role: v.SignerRole}},
+			name,
+		))
 	}
 	secretary.mustSucceed(awaitError(func(done func(error)) {
 		secretary.Official.Submit(await(secretary, official.StepSubmit).Target, time.Time{}, done)
@@ -172,11 +212,17 @@ func TestDraftOfABodyIsUpdatedAndTakenOver(t *testing.T) { // [Y2] [Y8]
 	secretary := startDevice(t, t.TempDir())
 	other := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
-	secretary.mustSucceed(secretary.changeOrg(org.Change{Bodies: []org.Body{{ID: "b", Name: "Ủy ban",
-		Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}, {Person: servertest.Delegate}}}}}))
+	secretary.mustSucceed(secretary.changeOrg(org.Change{Bodies: []org.Body{{
+		ID:      "b",
+		Name:    "Ủy ban",
+		Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}, {Person: servertest.Delegate}},
+	}}}))
 	secretary.waitFor("the body", func() bool { return len(secretary.RoomAdmin.Org().Room.Org.Bodies) == 1 })
 	opinions := consultations.Desk{Service: secretary.Consultations}
-	id, err := opinions.Save("", consultations.Draft{Body: "b", PlanConsultation: meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2}})
+	id, err := opinions.Save("", consultations.Draft{
+		Body:             "b",
+		PlanConsultation: meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2},
+	})
 	secretary.mustSucceed(err)
 	awaitDraft := func(differs bool) {
 		secretary.waitForConsultation(id, "the members", func(v consultations.View) bool {

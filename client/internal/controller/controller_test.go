@@ -75,7 +75,15 @@ func (d *testDevice) waitFor(description string, condition func() bool) {
 		case <-again.C:
 		case <-d.changed:
 		case <-limit.C:
-			d.t.Fatalf("timed out waiting for %s (stage %s, sign-in error %q, view %s %v, notices %v)", description, d.Device.Stage(), d.Device.SignIn().ErrorCode, d.Device.SessionView().ConnState, d.Device.SessionView().EndErr, d.noticeCodes)
+			d.t.Fatalf(
+				"timed out waiting for %s (stage %s, sign-in error %q, view %s %v, notices %v)",
+				description,
+				d.Device.Stage(),
+				d.Device.SignIn().ErrorCode,
+				d.Device.SessionView().ConnState,
+				d.Device.SessionView().EndErr,
+				d.noticeCodes,
+			)
 		}
 	}
 }
@@ -143,7 +151,11 @@ func openTestMeetingWith(d *testDevice, file desk.File) testMeeting {
 	d.t.Helper()
 	id, err := d.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp tháng 11", Place: "Hội trường", Starts: time.Now()})
 	d.mustSucceed(err)
-	item, err := d.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, PlannedMinutes: 20}, "")
+	item, err := d.MeetingAdmin.AddItem(
+		id,
+		desk.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, PlannedMinutes: 20},
+		"",
+	)
 	d.mustSucceed(err)
 	for who, functions := range map[meeting.PersonID][]meeting.Role{
 		servertest.Chair: {meeting.Chair}, servertest.Delegate: nil, servertest.Screen: {meeting.Projector},
@@ -162,7 +174,10 @@ func openTestMeetingWith(d *testDevice, file desk.File) testMeeting {
 	d.mustSucceed(d.Device.Submit(id, meeting.AllowActing{Person: servertest.Secretary, On: true}))
 	d.mustSucceed(d.Device.Submit(id, meeting.OpenSitting{}))
 	d.mustSucceed(d.Chair.SubmitWithUndo(id, meeting.SetItemState{Item: item, To: meeting.Running}))
-	d.waitFor("running", func() bool { v := d.Agenda.Meeting(id); return v.CurrentItem == item && v.Status.PendingCommands == 0 })
+	d.waitFor("running", func() bool {
+		v := d.Agenda.Meeting(id)
+		return v.CurrentItem == item && v.Status.PendingCommands == 0
+	})
 	row := d.Agenda.Meeting(id).Items[0].Documents[0]
 	return testMeeting{id, item, row.ID, row.Hash}
 }
@@ -193,10 +208,15 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	if v := reader.Reader.View(m.id); v.Page != 5 || v.IsFollowingPresenter || !v.IsAwayFromPresentedPage {
 		t.Errorf("reading apart: %+v", v)
 	}
-	secretary.waitFor("the secretary's own device has what it sent", func() bool { return secretary.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
+	secretary.waitFor("the secretary's own device has what it sent", func() bool {
+		return secretary.Agenda.Meeting(m.id).Status.CachedDocuments == 1
+	})
 	secretary.waitFor("one apart", func() bool { return secretary.Reader.View(m.id).Followers.NotFollowing == 1 })
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecallFollowers{Item: secretary.currentItem(m.id)}))
-	reader.waitFor("back by recall", func() bool { v := reader.Reader.View(m.id); return v.IsFollowingPresenter && v.Page == 3 })
+	reader.waitFor("back by recall", func() bool {
+		v := reader.Reader.View(m.id)
+		return v.IsFollowingPresenter && v.Page == 3
+	})
 	err := reader.Device.Submit(m.id, meeting.RecallFollowers{Item: reader.currentItem(m.id)})
 	if device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate recalls everybody: %q", err)
@@ -369,7 +389,11 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	if u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads; len(u) != 0 {
 		t.Errorf("still listed: %+v", u)
 	}
-	secretary.MeetingAdmin.AttachFile(id, item, desk.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
+	secretary.MeetingAdmin.AttachFile(id, item, desk.File{
+		Name: "gone.pdf",
+		Size: 9,
+		Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") },
+	})
 	secretary.waitFor("a file that cannot be read", func() bool {
 		u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads
 		return len(u) == 1 && u[0].Stage == desk.UploadFailed && u[0].ErrorCode == session.CodeFileUnreadable
@@ -387,9 +411,13 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
 	body := servertest.PDF(servertest.TitlePrefixMissingGlyphs+" "+servertest.TitleSigned, 2)
-	upload := secretary.MeetingAdmin.AttachFile(id, item, desk.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
-		return io.NopCloser(bytes.NewReader(body)), nil
-	}})
+	upload := secretary.MeetingAdmin.AttachFile(
+		id,
+		item,
+		desk.File{Name: "a.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
+			return io.NopCloser(bytes.NewReader(body)), nil
+		}},
+	)
 	secretary.waitFor("attached, and told", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == desk.UploadDone && v.Uploads[0].MissingGlyphs

@@ -21,7 +21,17 @@ func TestCopyMeeting(t *testing.T) {
 	m := openTestMeeting(d, 2)
 	gone, err := d.MeetingAdmin.AddItem(m.id, desk.ItemForm{Title: "Nội dung rút", Kind: meeting.ItemDiscuss}, "")
 	d.mustSucceed(err)
-	closed, err := d.MeetingAdmin.AddItem(m.id, desk.ItemForm{Title: "Công tác nhân sự", Kind: meeting.ItemVote, PlannedMinutes: 15, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}, "")
+	closed, err := d.MeetingAdmin.AddItem(
+		m.id,
+		desk.ItemForm{
+			Title:          "Công tác nhân sự",
+			Kind:           meeting.ItemVote,
+			PlannedMinutes: 15,
+			Restricted:     true,
+			Audience:       []meeting.PersonID{servertest.Chair},
+		},
+		"",
+	)
 	d.mustSucceed(err)
 	d.mustSucceed(d.Chair.SubmitWithUndo(m.id, meeting.SetItemState{Item: gone, To: meeting.Withdrawn, Reason: "chưa đủ hồ sơ"}))
 	d.waitFor("agenda", func() bool {
@@ -36,7 +46,11 @@ func TestCopyMeeting(t *testing.T) {
 	}
 	starts := time.Date(2026, 12, 23, 1, 0, 0, 0, time.UTC)
 	for _, documents := range []bool{false, true} {
-		id, err := d.MeetingAdmin.CopyMeeting(m.id, desk.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, desk.CopyOptions{OtherItems: true, OtherDocuments: documents})
+		id, err := d.MeetingAdmin.CopyMeeting(
+			m.id,
+			desk.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts},
+			desk.CopyOptions{OtherItems: true, OtherDocuments: documents},
+		)
 		d.mustSucceed(err)
 		d.waitFor("the copy", func() bool {
 			v := d.MeetingAdmin.MeetingEditorView(id)
@@ -48,7 +62,12 @@ func TestCopyMeeting(t *testing.T) {
 			t.Errorf("copy: %q %v %s, %d documents, want %d", v.Title, v.Starts, v.Phase, v.DocumentCount, want)
 		}
 		first, second := v.Items[0], v.Items[1]
-		if first.ID == m.item || first.Title != "Báo cáo kinh tế - xã hội" || first.Kind != meeting.ItemReport || first.State != meeting.Waiting || first.PlannedTime != 20*time.Minute || first.UsedTime != 0 {
+		if first.ID == m.item ||
+			first.Title != "Báo cáo kinh tế - xã hội" ||
+			first.Kind != meeting.ItemReport ||
+			first.State != meeting.Waiting ||
+			first.PlannedTime != 20*time.Minute ||
+			first.UsedTime != 0 {
 			t.Errorf("first item: %+v", first)
 		}
 		if second.ID == closed || second.Title != "Công tác nhân sự" || !second.Restricted || len(second.Audience) != 2 {
@@ -56,9 +75,16 @@ func TestCopyMeeting(t *testing.T) {
 		}
 		roles := map[meeting.PersonID]bool{}
 		for _, p := range v.People {
-			roles[p.Person] = p.HasRole(meeting.Chair) || p.HasRole(meeting.Secretary) || p.HasRole(meeting.Projector) || p.Person == servertest.Delegate
+			roles[p.Person] = p.HasRole(meeting.Chair) ||
+				p.HasRole(meeting.Secretary) ||
+				p.HasRole(meeting.Projector) ||
+				p.Person == servertest.Delegate
 		}
-		if len(roles) != 4 || !roles[servertest.Chair] || !roles[servertest.Secretary] || !roles[servertest.Screen] || !roles[servertest.Delegate] {
+		if len(roles) != 4 ||
+			!roles[servertest.Chair] ||
+			!roles[servertest.Secretary] ||
+			!roles[servertest.Screen] ||
+			!roles[servertest.Delegate] {
 			t.Errorf("people: %+v", v.People)
 		}
 	}
@@ -78,8 +104,15 @@ func TestPostponedItemKeepsItsRecusals(t *testing.T) {
 	m := openTestMeeting(d, 2)
 
 	const part meeting.ItemID = "part"
-	d.mustSucceed(d.Device.Submit(m.id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}}))
-	d.mustSucceed(d.Device.Submit(m.id, meeting.AddItem{ID: part, Parent: m.item, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Gói thầu"}}))
+	d.mustSucceed(d.Device.Submit(m.id, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Member: true},
+	}))
+	d.mustSucceed(d.Device.Submit(m.id, meeting.AddItem{
+		ID:      part,
+		Parent:  m.item,
+		Type:    meeting.ItemDecide,
+		Details: meeting.ItemDetails{Title: "Gói thầu"},
+	}))
 	d.mustSucceed(d.Device.Submit(m.id, meeting.DeclareRecusal{Item: m.item, Person: servertest.Delegate, Reason: "Có người thân dự thầu"}))
 	d.mustSucceed(d.Device.Submit(m.id, meeting.SetItemState{Item: part, To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"}))
 	d.waitFor("the postponement", func() bool {
@@ -87,7 +120,9 @@ func TestPostponedItemKeepsItsRecusals(t *testing.T) {
 		return v.PendingCommandCount == 0 && v.Meetings[m.id].Items[part].State == meeting.Postponed
 	})
 
-	next, err := d.MeetingAdmin.CopyMeeting(m.id, desk.MeetingForm{Title: "Phiên sau"}, desk.CopyOptions{Unfinished: []meeting.ItemID{part}})
+	next, err := d.MeetingAdmin.CopyMeeting(m.id, desk.MeetingForm{Title: "Phiên sau"}, desk.CopyOptions{
+		Unfinished: []meeting.ItemID{part},
+	})
 	d.mustSucceed(err)
 	d.waitFor("the recusal in the next meeting", func() bool {
 		v := d.Device.SessionView()

@@ -86,7 +86,9 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	secretary.waitFor("replaced", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).Items[1].Documents[0].Version == 2 })
 	whole, _ := secretary.MeetingAdmin.FindDocument(id, child, doc.ID)
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemoveDocument{Item: child, Document: doc.ID}))
-	secretary.mustSucceed(secretary.MeetingAdmin.RestoreDocument(id, child, whole, secretary.MeetingAdmin.MeetingEditorView(id).Items[1].Documents[0].ID))
+	secretary.mustSucceed(
+		secretary.MeetingAdmin.RestoreDocument(id, child, whole, secretary.MeetingAdmin.MeetingEditorView(id).Items[1].Documents[0].ID),
+	)
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemoveItem{ID: parent}))
 	secretary.waitFor("removed", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
@@ -99,8 +101,13 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	for name, d := range map[string]*testDevice{"this one": secretary, "another": other} {
 		d.waitFor(name, func() bool {
 			v := d.MeetingAdmin.MeetingEditorView(id)
-			return len(v.Items) == 2 && v.Items[1].Number == "1.1" && v.Items[1].Title == "Nội dung con" && len(v.Items[1].Documents) == 2 &&
-				v.Items[1].Documents[0].Version == 2 && v.Items[1].Documents[0].PageCount == 4 && v.Items[1].Documents[1].Title == "Phụ lục"
+			return len(v.Items) == 2 &&
+				v.Items[1].Number == "1.1" &&
+				v.Items[1].Title == "Nội dung con" &&
+				len(v.Items[1].Documents) == 2 &&
+				v.Items[1].Documents[0].Version == 2 &&
+				v.Items[1].Documents[0].PageCount == 4 &&
+				v.Items[1].Documents[1].Title == "Phụ lục"
 		})
 	}
 }
@@ -127,7 +134,10 @@ func TestRotatePagesCreatesVersion(t *testing.T) {
 		return v.Number == 2 && v.Hash != before.LatestVersion().Hash && v.Name == before.LatestVersion().Name
 	})
 	secretary.mustSucceed(secretary.Device.Submit(m.id, desk.NewVersionCommand(m.item, m.doc, before.LatestVersion())))
-	reader.waitFor("the old one again", func() bool { v := newest(); return v.Number == 3 && v.Hash == before.LatestVersion().Hash })
+	reader.waitFor("the old one again", func() bool {
+		v := newest()
+		return v.Number == 3 && v.Hash == before.LatestVersion().Hash
+	})
 	reader.MeetingAdmin.RotatePages(m.id, m.item, m.doc, nil, 90, func(err error) { errs <- err })
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate turns pages: %q", err)

@@ -44,7 +44,11 @@ func TestDownloadAll(t *testing.T) {
 	}
 	for _, d := range docs {
 		for page := 1; page <= 2; page++ {
-			b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, annotations.StrokeDestination{Layer: meeting.LayerID{Item: b.meeting.item, Document: d.ID}, Page: page, Version: 1}, penStroke(t, 10, 10)))
+			b.reader.mustSucceed(b.reader.Annotations.AddStroke(
+				b.meeting.id,
+				annotations.StrokeDestination{Layer: meeting.LayerID{Item: b.meeting.item, Document: d.ID}, Page: page, Version: 1},
+				penStroke(t, 10, 10),
+			))
 		}
 	}
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })

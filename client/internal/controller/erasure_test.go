@@ -24,7 +24,9 @@ func TestDevicesDeleteAnErasedFile(t *testing.T) { // [H62]
 		d.Device.OpenMeeting(m.id)
 		d.waitFor("pages and texts on the device", func() bool {
 			v := d.Agenda.Meeting(m.id)
-			return v.Status.CachedDocuments == 1 && d.countPagesWithCachedText(m, v.Items[0].Documents[0]) == 2 && countCachedPages(t, dir) > 0
+			return v.Status.CachedDocuments == 1 &&
+				d.countPagesWithCachedText(m, v.Items[0].Documents[0]) == 2 &&
+				countCachedPages(t, dir) > 0
 		})
 	}
 	offline.Device.Close()
@@ -35,7 +37,10 @@ func TestDevicesDeleteAnErasedFile(t *testing.T) { // [H62]
 	if err := online.Reader.OpenDocument(m.id, row.Item, row.ID, 0, 1); err != nil {
 		t.Fatal(err)
 	}
-	online.waitFor("the open document", func() bool { d, _ := online.Reader.Document(m.id, row.Item, row.Hash); return d != nil })
+	online.waitFor("the open document", func() bool {
+		d, _ := online.Reader.Document(m.id, row.Item, row.Hash)
+		return d != nil
+	})
 
 	file := mustFetch(secretary, protocol.FindErasableFiles.At()).Files[0]
 	mustFetch(secretary, protocol.RequestErasure.With(protocol.EraseFileRequest{Reason: "Tải nhầm", Places: file.Places}, file.Hash))

@@ -30,12 +30,15 @@ func TestExportIsSavedOrFailsClearly(t *testing.T) {
 	svc := b.reader.Exports
 	create := func() protocol.ExportStatus {
 		created := make(chan protocol.ExportStatus, 1)
-		svc.CreateExport(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: b.meeting.id}, func(s protocol.ExportStatus, err error) {
-			created <- s
-			if err != nil {
-				t.Error(err)
-			}
-		})
+		svc.CreateExport(
+			protocol.ExportRequest{Kind: protocol.ExportData, Meeting: b.meeting.id},
+			func(s protocol.ExportStatus, err error) {
+				created <- s
+				if err != nil {
+					t.Error(err)
+				}
+			},
+		)
 		return <-created
 	}
 	save := func(out io.WriteCloser) error {
@@ -70,7 +73,11 @@ func TestExportIsSavedOrFailsClearly(t *testing.T) {
 
 	export := create()
 	svc.WatchExport(export, func(string) {
-		b.reader.Device.CurrentLogin().Session.Server().Download(t.Context(), protocol.DownloadExport.At(export.ID), io.Discard) //nolint:errcheck,gosec // the view shows the outcome
+		b.reader.Device.CurrentLogin().Session.Server().Download(
+			t.Context(),
+			protocol.DownloadExport.At(export.ID),
+			io.Discard,
+		) //nolint:errcheck,gosec // the view shows the outcome
 	})
 	b.reader.waitFor("the browser's download", func() bool { return svc.CurrentExport().State == protocol.ExportDone })
 }

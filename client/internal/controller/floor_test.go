@@ -36,7 +36,10 @@ func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 	secretary.mustSucceed(secretary.Speakers.GiveFloor(m.id, servertest.Delegate, false))
 	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
 	v := delegate.Speakers.Floor(m.id)
-	if v.QueuePosition != 0 || !v.Speaker.HasTimeLimit() || v.Speaker.Limit != 5*time.Minute || v.Speaker.Remaining(time.Now()) < 4*time.Minute {
+	if v.QueuePosition != 0 ||
+		!v.Speaker.HasTimeLimit() ||
+		v.Speaker.Limit != 5*time.Minute ||
+		v.Speaker.Remaining(time.Now()) < 4*time.Minute {
 		t.Errorf("with the floor: %+v", v)
 	}
 	secretary.mustSucceed(secretary.Speakers.ExtendSpeakingTime(m.id, 2*time.Minute))
@@ -102,7 +105,11 @@ func TestQuestionSentAheadDoesNotHoldUpTheRunningItem(t *testing.T) {
 	delegate := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
-	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.AddItem{ID: "ask", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Hỏi đáp"}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.AddItem{
+		ID:      "ask",
+		Type:    meeting.ItemQuestions,
+		Details: meeting.ItemDetails{Title: "Hỏi đáp"},
+	}))
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.EnableQuestions{On: true}))
 	delegate.signIn(r, servertest.Delegate, false)
 	delegate.Device.OpenMeeting(m.id)
@@ -128,7 +135,11 @@ func TestUnfinishedNoteKeepsItsItemAfterARestart(t *testing.T) {
 	d.waitFor("the item", func() bool { return d.Minutes.NotesView(m.id, "", 1).Target.ID == m.item })
 	d.Minutes.UpdateNoteDraft(m.id, "", "Đề nghị")
 	began := d.Minutes.NotesView(m.id, "", 1).TypingSince
-	d.mustSucceed(d.Device.Submit(m.id, meeting.AddItem{ID: "next", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Việc khác"}}))
+	d.mustSucceed(d.Device.Submit(m.id, meeting.AddItem{
+		ID:      "next",
+		Type:    meeting.ItemDiscuss,
+		Details: meeting.ItemDetails{Title: "Việc khác"},
+	}))
 	d.mustSucceed(d.Device.Submit(m.id, meeting.SetItemState{Item: "next", To: meeting.Running}))
 	d.Device.Close()
 

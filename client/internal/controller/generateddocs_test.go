@@ -41,12 +41,18 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 	var text protocol.OfficialText
 	secretary.waitFor("the server has the meeting", func() bool {
 		came := make(chan error, 1)
-		fetch(secretary, protocol.GetOfficialText.At(id, paper), func(now protocol.OfficialText, err error) { text = now; came <- err })
+		fetch(secretary, protocol.GetOfficialText.At(id, paper), func(now protocol.OfficialText, err error) {
+			text = now
+			came <- err
+		})
 		return <-came == nil
 	})
 	for _, p := range text.Passages {
 		if p.Text == "Địa điểm: Phòng số 1." {
-			text = mustFetch(secretary, protocol.EditOfficialText.With(protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, id, paper))
+			text = mustFetch(
+				secretary,
+				protocol.EditOfficialText.With(protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "Địa điểm: Hội trường."}, id, paper),
+			)
 		}
 	}
 	var form bytes.Buffer
@@ -66,7 +72,8 @@ func TestEditAndDownloadGeneratedDocument(t *testing.T) {
 		t.Errorf("the forms: %+v", forms)
 	}
 	file := mustFetch(secretary, protocol.GetOfficialDraft.At(id, paper+".docx").Flag("custom_template", true))
-	if text := servertest.DOCXText(t, file.Data); !strings.Contains(text, "Mời họp tại Hội trường") || !strings.HasPrefix(file.Name, "giay-moi") {
+	if text := servertest.DOCXText(t, file.Data); !strings.Contains(text, "Mời họp tại Hội trường") ||
+		!strings.HasPrefix(file.Name, "giay-moi") {
 		t.Errorf("%s contains %s", file.Name, text)
 	}
 	if sample := mustFetch(secretary, protocol.GetSampleTemplate.At(paper)); sample.Name != "giay-moi-mau.docx" {

@@ -20,13 +20,20 @@ func TestSavedGroupsSurviveRestart(t *testing.T) {
 	delegate.signIn(r, servertest.Delegate, false)
 	secretary.waitFor("the roster", func() bool { return len(secretary.RoomAdmin.People().People) > 3 })
 	people := secretary.RoomAdmin.People().People
-	want := []meeting.Participant{{Person: people[0].ID, Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true}, {Person: people[1].ID, Roles: []meeting.Role{meeting.Guest}}}
+	want := []meeting.Participant{
+		{Person: people[0].ID, Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true},
+		{Person: people[1].ID, Roles: []meeting.Role{meeting.Guest}},
+	}
 	errs := make(chan error, 1)
 	done := func(err error) { errs <- err }
 	secretary.RoomAdmin.SaveGroup("Ủy ban", want[:1], done)
 	secretary.mustSucceed(<-errs)
 	secretary.waitFor("the group", func() bool { return len(secretary.RoomAdmin.Groups()) == 1 })
-	secretary.RoomAdmin.SaveGroup("Ủy ban", append(want[:2:2], meeting.Participant{Person: people[2].ID, StandInFor: people[0].ID}, meeting.Participant{Person: "removed"}), done)
+	secretary.RoomAdmin.SaveGroup(
+		"Ủy ban",
+		append(want[:2:2], meeting.Participant{Person: people[2].ID, StandInFor: people[0].ID}, meeting.Participant{Person: "removed"}),
+		done,
+	)
 	secretary.mustSucceed(<-errs)
 	id := secretary.RoomAdmin.Groups()[0].ID
 	delegate.Device.Send(protocol.DeleteGroup.At(string(id)).Call, nil, done)

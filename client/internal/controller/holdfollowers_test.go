@@ -65,9 +65,15 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 		t.Errorf("without the server at %d, held at %d", v.Page, v.LastAllowedPage)
 	}
 	r.Start()
-	d.waitFor("held again", func() bool { v := d.Reader.View(m.id); return v.LastAllowedPage == 9 && v.Page == 9 })
+	d.waitFor("held again", func() bool {
+		v := d.Reader.View(m.id)
+		return v.LastAllowedPage == 9 && v.Page == 9
+	})
 	secretary.waitFor("back", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.ConnLive })
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.HoldFollowers{Item: secretary.currentItem(m.id)}))
-	d.waitFor("free", func() bool { v := d.Reader.View(m.id); return !v.ReadingAheadForbidden && v.LastAllowedPage == 0 })
+	d.waitFor("free", func() bool {
+		v := d.Reader.View(m.id)
+		return !v.ReadingAheadForbidden && v.LastAllowedPage == 0
+	})
 	d.mustSucceed(d.Reader.ShowPage(m.id, 25))
 }

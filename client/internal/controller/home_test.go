@@ -17,7 +17,11 @@ import (
 // startWebDevice starts a device like the web client, with one fixed room.
 func startWebDevice(t *testing.T, dir, homeURL string, resumed bool) *testDevice {
 	t.Helper()
-	return startDeviceWith(t, device.Options{CacheDir: dir, HomeURL: homeURL, IsResumedTab: resumed, TabKeyStore: tabKeyFile(dir + "-tab")}, nil)
+	return startDeviceWith(
+		t,
+		device.Options{CacheDir: dir, HomeURL: homeURL, IsResumedTab: resumed, TabKeyStore: tabKeyFile(dir + "-tab")},
+		nil,
+	)
 }
 
 // tabKeyFile is a device.TabKeyStore in a file.
@@ -143,7 +147,11 @@ func TestDeviceReportedLostErasesDataInAllTabs(t *testing.T) {
 		t.Fatal(err)
 	}
 	errs := make(chan error, 1)
-	secretary.Device.Send(protocol.ReportDeviceLost.At(string(servertest.Delegate), listSignedInDevices(t, secretary)[0].ID).Call, nil, func(err error) { errs <- err })
+	secretary.Device.Send(
+		protocol.ReportDeviceLost.At(string(servertest.Delegate), listSignedInDevices(t, secretary)[0].ID).Call,
+		nil,
+		func(err error) { errs <- err },
+	)
 	secretary.mustSucceed(<-errs)
 	for _, tab := range []*testDevice{one, two} {
 		tab.waitFor("signed out", func() bool { return tab.Device.Stage() == device.StageSignIn && len(tab.Device.SignIn().People) > 0 })

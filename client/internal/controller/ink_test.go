@@ -53,7 +53,10 @@ func newInkFixtureIn(t *testing.T, room *servertest.Room) *inkFixture {
 
 func (f *inkFixture) presentPage(t *testing.T, page int) {
 	t.Helper()
-	f.secretary.mustSucceed(f.secretary.Device.Submit(f.meeting.id, meeting.ShowPage{Item: f.meeting.item, PageRef: meeting.PageRef{Document: f.meeting.doc, Page: page}}))
+	f.secretary.mustSucceed(f.secretary.Device.Submit(f.meeting.id, meeting.ShowPage{
+		Item:    f.meeting.item,
+		PageRef: meeting.PageRef{Document: f.meeting.doc, Page: page},
+	}))
 	for _, d := range []*testDevice{f.secretary, f.reader} {
 		d.waitFor("the page", func() bool { return d.Reader.View(f.meeting.id).Page == page })
 	}
@@ -78,7 +81,10 @@ func TestLiveStrokeIsShownThenCommitted(t *testing.T) {
 	b.reader.waitFor("the stroke grows", func() bool {
 		b.secretary.Annotations.SendLiveStroke(b.meeting.id, to, s, 0, points[:2]) // resend, because live segments may be lost
 		v := b.reader.Annotations.Ink(b.meeting.id)
-		return len(v.LiveStrokes) == 1 && len(v.LiveStrokes[0].Points) == 2 && v.LiveStrokes[0].Stroke.ID == s.ID && v.LiveStrokes[0].Stroke.Author == servertest.Secretary
+		return len(v.LiveStrokes) == 1 &&
+			len(v.LiveStrokes[0].Points) == 2 &&
+			v.LiveStrokes[0].Stroke.ID == s.ID &&
+			v.LiveStrokes[0].Stroke.Author == servertest.Secretary
 	})
 	if got := b.reader.Annotations.Ink(b.meeting.id).LiveStrokes[0].Points; got[0].Pressure != 0.2 || got[1].Pressure != 0.8 {
 		t.Errorf("the live stroke has lost its pressure, and would change at the lift: %v", got)
@@ -110,7 +116,9 @@ func TestPrivateInkIsNotShared(t *testing.T) {
 	b.presentPage(t, 2)
 	b.presentPage(t, 1)
 	v := b.secretary.Annotations.Ink(b.meeting.id)
-	if v.PrivateStrokeCount()+v.SharedStrokeCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.annotatedPages(b.meeting.id)) != 0 {
+	if v.PrivateStrokeCount()+v.SharedStrokeCount() != 0 ||
+		len(v.AnnotatedPages) != 0 ||
+		len(b.secretary.annotatedPages(b.meeting.id)) != 0 {
 		t.Errorf("the others see it: %+v", v)
 	}
 	if rows := b.reader.annotatedPages(b.meeting.id); len(rows) != 1 || len(rows[0].Strokes) != 1 || rows[0].Page != 1 {
@@ -127,7 +135,10 @@ func TestSharedLayerFallsBackToPrivate(t *testing.T) {
 		t.Error("still on the shared layer after the page was turned")
 	}
 	b.selectSharedLayer(t)
-	b.secretary.mustSucceed(b.secretary.Device.Submit(b.meeting.id, meeting.GivePresenter{Item: b.secretary.currentItem(b.meeting.id), To: servertest.Delegate}))
+	b.secretary.mustSucceed(b.secretary.Device.Submit(b.meeting.id, meeting.GivePresenter{
+		Item: b.secretary.currentItem(b.meeting.id),
+		To:   servertest.Delegate,
+	}))
 	b.secretary.waitFor("no presenter any more", func() bool {
 		v := b.secretary.Annotations.Ink(b.meeting.id)
 		return v.SharingDeniedTranslationKey == "ink.why_not_presenter" && !v.Target.IsShared
@@ -211,7 +222,13 @@ func TestOfflineInkIsMergedOnce(t *testing.T) {
 
 func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	b := newInkFixture(t)
-	b.reader.Annotations.SetPenSettings(annotations.PenSettings{Tool: annotations.ToolHighlighter, Colour: 3, Width: 2, HighlighterColour: 1, HighlighterWidth: 0})
+	b.reader.Annotations.SetPenSettings(annotations.PenSettings{
+		Tool:              annotations.ToolHighlighter,
+		Colour:            3,
+		Width:             2,
+		HighlighterColour: 1,
+		HighlighterWidth:  0,
+	})
 	mine := b.reader.Annotations.Ink(b.meeting.id).Target
 	b.room.Stop()
 	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
@@ -258,7 +275,10 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	twin.Device.OpenMeeting(b.meeting.id)
 	twin.waitFor("all there, once", func() bool {
 		rows := twin.annotatedPages(b.meeting.id)
-		return twin.Agenda.Meetings().Status.ConnState == session.ConnLive && twin.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 && len(rows) == 1 && len(rows[0].Strokes) == 7
+		return twin.Agenda.Meetings().Status.ConnState == session.ConnLive &&
+			twin.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 &&
+			len(rows) == 1 &&
+			len(rows[0].Strokes) == 7
 	})
 }
 
@@ -293,7 +313,10 @@ func TestUndoRedoAndErase(t *testing.T) {
 	for _, s := range []*ink.Stroke{&one, &two, &piece} {
 		s.Page, s.Version = to.Page, to.Version
 	}
-	d.mustSucceed(d.Annotations.EraseStrokes(id, to, []annotations.EraseResult{{Stroke: one, RemainingPieces: []ink.Stroke{piece}}, {Stroke: two}}))
+	d.mustSucceed(d.Annotations.EraseStrokes(id, to, []annotations.EraseResult{
+		{Stroke: one, RemainingPieces: []ink.Stroke{piece}},
+		{Stroke: two},
+	}))
 	has := func(want ...ink.Stroke) {
 		t.Helper()
 		page := d.Annotations.Ink(id).Private.StrokesOnPage(1)
@@ -354,7 +377,8 @@ func TestEraseOnTheSharedLayer(t *testing.T) {
 	}
 	b.secretary.waitFor("both", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 2 })
 	mine.Author = servertest.Delegate
-	b.secretary.mustSucceed(b.secretary.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: mine}})) // allowed for the chair
+	// allowed for the chair
+	b.secretary.mustSucceed(b.secretary.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: mine}}))
 	b.reader.waitFor("gone", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 1 })
 }
 
@@ -376,7 +400,11 @@ func TestLaserIsVisibleButNotStored(t *testing.T) {
 		return screen.Chair.ProjectorInk().Laser == nil
 	})
 	b.selectSharedLayer(t)
-	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, b.secretary.Annotations.Ink(b.meeting.id).Target, penStroke(t, 5, 5)))
+	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(
+		b.meeting.id,
+		b.secretary.Annotations.Ink(b.meeting.id).Target,
+		penStroke(t, 5, 5),
+	))
 	screen.waitFor("the shared layer is on the wall", func() bool { return screen.Chair.ProjectorInk().SharedStrokeCount() == 1 })
 }
 

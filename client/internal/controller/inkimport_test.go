@@ -29,9 +29,15 @@ func TestImportAddsEachStrokeOnce(t *testing.T) { // [H22d]
 	}
 	d.mustSucceed(json.NewEncoder(original).Encode(strokes)) // as the fake renderer annotates
 	for _, want := range []annotations.ImportResult{{Added: len(strokes)}, {Known: len(strokes)}} {
-		file := session.UploadFile{Size: int64(original.Len()), Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(original.Bytes())), nil }}
+		file := session.UploadFile{
+			Size: int64(original.Len()),
+			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(original.Bytes())), nil },
+		}
 		var got annotations.ImportResult
-		d.Annotations.Import(b.meeting.id, file, func(result annotations.ImportResult, err error) { got = result; downloaded <- err })
+		d.Annotations.Import(b.meeting.id, file, func(result annotations.ImportResult, err error) {
+			got = result
+			downloaded <- err
+		})
 		d.mustSucceed(<-downloaded)
 		if got != want {
 			t.Errorf("got %+v, want %+v", got, want)

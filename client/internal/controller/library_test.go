@@ -45,7 +45,10 @@ func (d *testDevice) addFolderWithDocument(shelfID, title string, audience libra
 	id, err := d.Library.AddFolder(shelfID, "", title, audience)
 	d.mustSucceed(err)
 	at := library.Place{MeetingID: shelfID, Item: id}
-	d.waitFor("the shelf", func() bool { shelf, _ := d.folderAt(at); return shelf.CanUpload })
+	d.waitFor("the shelf", func() bool {
+		shelf, _ := d.folderAt(at)
+		return shelf.CanUpload
+	})
 	d.MeetingAdmin.AttachFile(shelfID, id, samplePDF(title, 3))
 	return library.Source{Place: at, Document: d.waitForOnlyDocument(at).ID}
 }
@@ -53,7 +56,10 @@ func (d *testDevice) addFolderWithDocument(shelfID, title string, audience libra
 func (d *testDevice) listNotes() (list library.NoteList) {
 	d.t.Helper()
 	d.mustSucceed(awaitError(func(done func(error)) {
-		d.Library.Notes(0, func(got library.NoteList, err error) { list = got; done(err) })
+		d.Library.Notes(0, func(got library.NoteList, err error) {
+			list = got
+			done(err)
+		})
 	}))
 	return list
 }
@@ -127,7 +133,10 @@ func TestCopyingBetweenLibraryAndMeeting(t *testing.T) {
 	m := openTestMeeting(secretary, 2)
 	item := library.Place{MeetingID: m.id, Item: m.item}
 	public := secretary.addFolderWithDocument(meeting.SharedShelfID, "Luật", library.Audience{})
-	limited := secretary.addFolderWithDocument(meeting.SharedShelfID, "Cán bộ", library.Audience{Restricted: true, People: []meeting.PersonID{servertest.Chair}})
+	limited := secretary.addFolderWithDocument(meeting.SharedShelfID, "Cán bộ", library.Audience{
+		Restricted: true,
+		People:     []meeting.PersonID{servertest.Chair},
+	})
 	people := secretary.Device.SessionView().Roster.People
 	if e := secretary.Library.Exposure(public, item); e.Widens {
 		t.Errorf("a document that everyone may read: %+v", e)
@@ -145,7 +154,9 @@ func TestCopyingBetweenLibraryAndMeeting(t *testing.T) {
 
 	secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.Close{}))
 	r.AddOffice()
-	draft := secretary.waitForMinutes(m.id, "the draft", func(v officialdocs.View) bool { return v.Step == official.StepSubmit && v.InSync })
+	draft := secretary.waitForMinutes(m.id, "the draft", func(v officialdocs.View) bool {
+		return v.Step == official.StepSubmit && v.InSync
+	})
 	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Submit(draft.Target, time.Time{}, done) }))
 	issueOnPaper(t, m.id, secretary, chair, 0)
 	issued := secretary.waitForMinutes(m.id, "the issued minutes", func(v officialdocs.View) bool { return v.State == official.Issued })

@@ -34,7 +34,9 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 		var err error
 		ids[i], err = meetings.CreateMeeting(form)
 		secretary.mustSucceed(err)
-		secretary.mustSucceed(secretary.Device.Submit(ids[i], meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}}))
+		secretary.mustSucceed(secretary.Device.Submit(ids[i], meeting.SetParticipant{
+			Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
+		}))
 	}
 	id := ids[0]
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Publish{}))
@@ -48,7 +50,11 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 	secretary.waitFor("the reply", func() bool { return meetings.MeetingEditorView(id).InvitationResponses.AbsentCount == 1 })
 
 	form.Starts = form.Starts.AddDate(0, 0, 7)
-	secretary.Device.Send(session.Command(id, meeting.Reschedule{Place: form.Place, Starts: form.Starts, Ends: form.Ends, Reason: "Chủ tọa đi công tác"}), nil, done)
+	secretary.Device.Send(
+		session.Command(id, meeting.Reschedule{Place: form.Place, Starts: form.Starts, Ends: form.Ends, Reason: "Chủ tọa đi công tác"}),
+		nil,
+		done,
+	)
 	secretary.mustSucceed(<-results)
 	chair.waitFor("the new invitation", func() bool {
 		v := chair.Agenda.Meeting(id)
@@ -62,7 +68,10 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 	secretary.mustSucceed(<-results)
 	chair.waitFor("the cancellation", func() bool {
 		coming := chair.Agenda.Meetings().Upcoming
-		return len(coming) == 1 && coming[0].CancellationReason == "Bão" && !coming[0].Invitation.NeedsAnswer() && len(r.SMTPServer.Messages()) == 2
+		return len(coming) == 1 &&
+			coming[0].CancellationReason == "Bão" &&
+			!coming[0].Invitation.NeedsAnswer() &&
+			len(r.SMTPServer.Messages()) == 2
 	})
 }
 
@@ -81,17 +90,32 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	} {
 		d.mustSucceed(d.Device.Submit(m.id, c))
 	}
-	assign := task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Rà soát", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: m.id, Item: m.item}}
+	assign := task.Assign{
+		Ref:         task.Ref{Task: "t-1"},
+		Description: "Rà soát",
+		Assignee:    task.Party{Person: servertest.Delegate},
+		Source:      task.Source{Meeting: m.id, Item: m.item},
+	}
 	d.waitFor("the commands", func() bool { return meetings.MeetingEditorView(m.id).Status.PendingCommands == 0 })
 	d.mustSucceed(d.Device.SubmitTask(assign))
-	d.waitFor("the old script", func() bool { script, _ := d.Chair.Script(m.id, m.item); return script != "" })
-	d.waitFor("the task", func() bool { row, ok := d.Tasks.Task("t-1"); return ok && !row.HasUnsentCommand })
+	d.waitFor("the old script", func() bool {
+		script, _ := d.Chair.Script(m.id, m.item)
+		return script != ""
+	})
+	d.waitFor("the task", func() bool {
+		row, ok := d.Tasks.Task("t-1")
+		return ok && !row.HasUnsentCommand
+	})
 	preview, _ := meetings.PreviewCopy(m.id)
 	want := []desk.UnfinishedItem{{ID: m.item, Title: "Báo cáo kinh tế - xã hội", DocumentCount: 1}}
 	if !slices.Equal(preview.Unfinished, want) || !preview.HasSeatPlan {
 		t.Fatalf("preview = %+v", preview)
 	}
-	id, err := meetings.CopyMeeting(m.id, desk.MeetingForm{Title: "Phiên sau", Kind: meetings.MeetingEditorView(m.id).Form.Kind}, desk.CopyOptions{Unfinished: []meeting.ItemID{m.item}, ReviewTasks: true})
+	id, err := meetings.CopyMeeting(
+		m.id,
+		desk.MeetingForm{Title: "Phiên sau", Kind: meetings.MeetingEditorView(m.id).Form.Kind},
+		desk.CopyOptions{Unfinished: []meeting.ItemID{m.item}, ReviewTasks: true},
+	)
 	d.mustSucceed(err)
 	d.waitFor("both documents", func() bool {
 		v := meetings.MeetingEditorView(id)
@@ -99,8 +123,15 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	})
 	items := meetings.MeetingEditorView(id).Items
 	seats := d.Device.SessionView().Meetings[id].Seating
-	if len(items) != 2 || items[0].Title != task.TaskReviewItemTitle || items[1].Title != "Báo cáo kinh tế - xã hội" || seats.Seats != 9 || seats.Occupant(7) != servertest.Delegate {
+	if len(items) != 2 ||
+		items[0].Title != task.TaskReviewItemTitle ||
+		items[1].Title != "Báo cáo kinh tế - xã hội" ||
+		seats.Seats != 9 ||
+		seats.Occupant(7) != servertest.Delegate {
 		t.Errorf("items = %+v, seats = %+v", items, seats)
 	}
-	d.waitFor("the script", func() bool { script, _ := d.Chair.Script(id, items[1].ID); return script == "Mời Sở trình bày" })
+	d.waitFor("the script", func() bool {
+		script, _ := d.Chair.Script(id, items[1].ID)
+		return script == "Mời Sở trình bày"
+	})
 }

@@ -21,13 +21,27 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	reader.signIn(r, servertest.Delegate, false)
 	errs := make(chan error, 1)
 	done := func(err error) { errs <- err }
-	secretary.Device.Send(protocol.SetSuggestionList.With(protocol.SuggestionList{Entries: []string{"Hội trường Thống Nhất", "Phòng họp số 1"}}, string(roster.ListOfMeetingKinds)).Call, nil, done)
+	secretary.Device.Send(
+		protocol.SetSuggestionList.With(
+			protocol.SuggestionList{Entries: []string{"Hội trường Thống Nhất", "Phòng họp số 1"}},
+			string(roster.ListOfMeetingKinds),
+		).Call,
+		nil,
+		done,
+	)
 	secretary.mustSucceed(<-errs)
 	has := func() bool {
-		return slices.Equal(reader.RoomAdmin.People().SuggestionLists[roster.ListOfMeetingKinds], []string{"Hội trường Thống Nhất", "Phòng họp số 1"})
+		return slices.Equal(reader.RoomAdmin.People().SuggestionLists[roster.ListOfMeetingKinds], []string{
+			"Hội trường Thống Nhất",
+			"Phòng họp số 1",
+		})
 	}
 	reader.waitFor("the list", has)
-	reader.Device.Send(protocol.SetSuggestionList.With(protocol.SuggestionList{Entries: nil}, string(roster.ListOfMeetingKinds)).Call, nil, done)
+	reader.Device.Send(
+		protocol.SetSuggestionList.With(protocol.SuggestionList{Entries: nil}, string(roster.ListOfMeetingKinds)).Call,
+		nil,
+		done,
+	)
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate changes a list: %q", err)
 	}
@@ -39,9 +53,15 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	r.Start()
 	again := startDevice(t, t.TempDir())
 	again.signIn(r, servertest.Delegate, false)
-	again.waitFor("the list after a restart", func() bool { return len(again.RoomAdmin.People().SuggestionLists[roster.ListOfMeetingKinds]) == 2 })
+	again.waitFor("the list after a restart", func() bool {
+		return len(again.RoomAdmin.People().SuggestionLists[roster.ListOfMeetingKinds]) == 2
+	})
 	secretary.waitFor("back", func() bool { return secretary.Agenda.Meetings().Status.ConnState == "live" })
-	secretary.Device.Send(protocol.SetSuggestionList.With(protocol.SuggestionList{Defaults: true}, string(roster.ListOfMeetingKinds)).Call, nil, done)
+	secretary.Device.Send(
+		protocol.SetSuggestionList.With(protocol.SuggestionList{Defaults: true}, string(roster.ListOfMeetingKinds)).Call,
+		nil,
+		done,
+	)
 	secretary.mustSucceed(<-errs)
 	again.waitFor("the way back", func() bool {
 		_, own := again.RoomAdmin.People().SuggestionLists[roster.ListOfMeetingKinds]

@@ -30,14 +30,21 @@ func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 	for _, name := range vietnameseNames {
 		errs := make(chan error, 1)
 		p := newPerson(norm.NFD.String(name))
-		p.ID = secretary.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: servertest.PIN}, func(err error) { errs <- err })
+		p.ID = secretary.RoomAdmin.CreatePerson(
+			protocol.CreatePersonRequest{Person: p, PIN: servertest.PIN},
+			func(err error) { errs <- err },
+		)
 		secretary.mustSucceed(<-errs)
 		other := startDevice(t, t.TempDir())
 		other.signIn(r, p.ID, false)
 		other.waitFor("his name", func() bool { return other.Agenda.Meetings().Me.Name == name })
 		secretary.waitFor("on the roster", func() bool { return secretary.Device.SessionView().Roster.People[p.ID].Name == name })
 		secretary.mustSucceed(secretary.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: p.ID}}))
-		secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Person: p.ID, Reply: meeting.SendsSubstitute, Name: norm.NFD.String(name)}))
+		secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{
+			Person: p.ID,
+			Reply:  meeting.SendsSubstitute,
+			Name:   norm.NFD.String(name),
+		}))
 		other.waitFor("the answer", func() bool { return other.Agenda.Meeting(id).Invitation.Answer.Name == name })
 	}
 }
@@ -57,7 +64,10 @@ func TestPersonRemovedWhileSignedIn(t *testing.T) {
 		return len(v.Items) == 1 && v.Status.CachedDocuments == 1
 	})
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RemoveParticipant{Person: servertest.Delegate}))
-	reader.waitFor("off the meeting", func() bool { v := reader.Agenda.Meeting(m.id); return !v.Exists && v.UnavailableErrorCode != "" })
+	reader.waitFor("off the meeting", func() bool {
+		v := reader.Agenda.Meeting(m.id)
+		return !v.Exists && v.UnavailableErrorCode != ""
+	})
 	reader.waitFor("off the list", func() bool { return len(reader.Agenda.Meetings().Running) == 0 })
 	if reader.Device.Stage() != device.StageSignedIn {
 		t.Errorf("at stage %s", reader.Device.Stage())
@@ -127,13 +137,19 @@ func TestDocumentReplacedWhileRead(t *testing.T) {
 	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, samplePDF("Báo cáo (sửa)", 3))
 	reader.waitFor("the new version", func() bool { return reader.Reader.View(m.id).HasNewerVersion })
 	v := reader.Reader.View(m.id)
-	if v.Page != 5 || v.PageCount != 6 || v.DocumentHash != m.documentHash || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
+	if v.Page != 5 ||
+		v.PageCount != 6 ||
+		v.DocumentHash != m.documentHash ||
+		!reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
 		t.Errorf("the reader is on page %d of %d, %s", v.Page, v.PageCount, v.DocumentHash)
 	}
 	reader.mustSucceed(reader.Reader.TurnPage(m.id, -1)) // continue reading the old version
 	reader.mustSucceed(reader.Reader.OpenDocument(m.id, m.item, m.doc, 0, 4))
 	reader.Reader.LeaveReader(m.id)
-	if v := reader.Reader.View(m.id); v.HasNewerVersion || v.Page != 3 || v.PageCount != 3 || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasOpenedLatest() {
+	if v := reader.Reader.View(m.id); v.HasNewerVersion ||
+		v.Page != 3 ||
+		v.PageCount != 3 ||
+		!reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasOpenedLatest() {
 		t.Errorf("the new version: page %d of %d, replaced %t", v.Page, v.PageCount, v.HasNewerVersion)
 	}
 }

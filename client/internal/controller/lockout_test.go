@@ -45,7 +45,11 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 	}
 	enter("865214", protocol.SignInBlocked)
 	codes := make(chan string, 1)
-	fetch(secretary, protocol.IssueAdmissionCode.At(string(servertest.Chair)), func(a protocol.SignInUnblockCode, _ error) { codes <- a.Code })
+	fetch(
+		secretary,
+		protocol.IssueAdmissionCode.At(string(servertest.Chair)),
+		func(a protocol.SignInUnblockCode, _ error) { codes <- a.Code },
+	)
 	enter(<-codes, protocol.CodeAdmissionAccepted)
 	d.Device.SignInAs(servertest.Chair, "865214", true)
 	d.waitFor("the sign-in", func() bool { return d.Device.Stage() == device.StageSignedIn })

@@ -41,7 +41,11 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			errs := make(chan error, 1)
 			pin := servertest.PIN
 			if lost {
-				secretary.Device.Send(protocol.ReportDeviceLost.At(string(servertest.Delegate), found[0].ID).Call, nil, func(err error) { errs <- err })
+				secretary.Device.Send(
+					protocol.ReportDeviceLost.At(string(servertest.Delegate), found[0].ID).Call,
+					nil,
+					func(err error) { errs <- err },
+				)
 			} else {
 				pin = newPIN
 				secretary.RoomAdmin.SetPIN(servertest.Delegate, "", pin, func(err error) { errs <- err })
@@ -61,7 +65,9 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
 			d.Device.OpenMeeting(m.id)
 			d.waitFor("all there", func() bool {
-				return d.Device.SessionView().ConnState == session.ConnLive && d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 && d.Votes.CountUnsent().OtherCommandCount == 0
+				return d.Device.SessionView().ConnState == session.ConnLive &&
+					d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 &&
+					d.Votes.CountUnsent().OtherCommandCount == 0
 			})
 			n := len(d.Device.SessionView().Meetings[m.id].Contents[m.item].PresenterRequests)
 			if n != map[bool]int{true: 0, false: 1}[lost] {
@@ -78,7 +84,11 @@ func listSignedInDevices(t *testing.T, secretary *testDevice) []protocol.SignedI
 		err   error
 	}
 	answers := make(chan answer, 1)
-	fetch(secretary, protocol.ListPersonDevices.At(string(servertest.Delegate)), func(found protocol.Devices, err error) { answers <- answer{found.Devices, err} })
+	fetch(
+		secretary,
+		protocol.ListPersonDevices.At(string(servertest.Delegate)),
+		func(found protocol.Devices, err error) { answers <- answer{found.Devices, err} },
+	)
 	a := <-answers
 	secretary.mustSucceed(a.err)
 	return a.found

@@ -26,7 +26,13 @@ func TestManualTallyAndCorrection(t *testing.T) {
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected && r.CanEnterTally
 	})
 	f, ok := h.secretary.Votes.ManualTally(h.voteRef)
-	if !ok || f.PresentCount != 2 || f.MaxSelectedOptions != 1 || f.NeedsChairmanVote([]int{2, 0, 0}) || f.IsCorrection || f.CurrentTally != nil || len(f.Choices) != 3 {
+	if !ok ||
+		f.PresentCount != 2 ||
+		f.MaxSelectedOptions != 1 ||
+		f.NeedsChairmanVote([]int{2, 0, 0}) ||
+		f.IsCorrection ||
+		f.CurrentTally != nil ||
+		len(f.Choices) != 3 {
 		t.Fatalf("the form is %+v, %t", f, ok)
 	}
 	h.mark(servertest.Delegate, attendance.Absent)
@@ -53,17 +59,38 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || !f.IsCorrection || f.CurrentTally == nil || f.CurrentTally.Counts[0] != 1 {
 		t.Fatalf("the form of a correction is %+v, %t", f, ok)
 	}
-	err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, Reason: " "})
+	err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{
+		Item:   h.voteRef.Item,
+		Vote:   h.voteRef.Vote,
+		Tally:  poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1},
+		Reason: " ",
+	})
 	if device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without a reason: %q", err)
 	}
-	err = h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}, Reason: "Đếm lại"})
+	err = h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{
+		Item:   h.voteRef.Item,
+		Vote:   h.voteRef.Vote,
+		Tally:  poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1},
+		Reason: "Đếm lại",
+	})
 	if device.ErrorCode(err) != string(meeting.Invalid) {
 		t.Errorf("more hands than people: %q", err)
 	}
-	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Tally: poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, Reason: "Đếm lại"}))
-	h.member.waitFor("the correction", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.Result.OptionResults[0].VoteCount == 2 })
-	h.secretary.waitFor("corrected", func() bool { r := h.currentVoteRow(); return r.CorrectionCount == 1 && r.Result.Verdict == poll.Passed })
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{
+		Item:   h.voteRef.Item,
+		Vote:   h.voteRef.Vote,
+		Tally:  poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1},
+		Reason: "Đếm lại",
+	}))
+	h.member.waitFor("the correction", func() bool {
+		b, _ := h.member.Votes.Ballot(h.voteRef)
+		return b.Result.OptionResults[0].VoteCount == 2
+	})
+	h.secretary.waitFor("corrected", func() bool {
+		r := h.currentVoteRow()
+		return r.CorrectionCount == 1 && r.Result.Verdict == poll.Passed
+	})
 }
 
 func TestManualTallyOfUnknownVote(t *testing.T) {
@@ -89,14 +116,20 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		form           votes.VoteForm
 		first, correct poll.ManualTally
 	}{
-		{votes.VoteForm{Template: meeting.TemplateVoteOfConfidence, Mode: poll.Secret, Options: options},
-			poll.ManualTally{Grades: [][]int{{2, 0, 0}, {0, 1, 1}}, Cast: 2, Chairman: -1}, poll.ManualTally{Grades: [][]int{{1, 1, 0}, {0, 1, 1}}, Cast: 2, Chairman: -1}},
+		{
+			votes.VoteForm{Template: meeting.TemplateVoteOfConfidence, Mode: poll.Secret, Options: options},
+			poll.ManualTally{Grades: [][]int{{2, 0, 0}, {0, 1, 1}}, Cast: 2, Chairman: -1},
+			poll.ManualTally{Grades: [][]int{{1, 1, 0}, {0, 1, 1}}, Cast: 2, Chairman: -1},
+		},
 		{votes.VoteForm{Template: meeting.TemplateElection, Mode: poll.Secret, Options: options, Seats: 1},
 			poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Chairman: -1}, poll.ManualTally{Counts: []int{1, 0}, Cast: 2, Chairman: -1}},
 		{votes.VoteForm{Template: meeting.TemplateChoiceAmongProposals, Mode: poll.NamesShownLive, Options: options},
 			poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Chairman: -1}, poll.ManualTally{Counts: []int{1, 1}, Cast: 2, Chairman: -1}},
-		{votes.VoteForm{Template: meeting.TemplatePersonnel, Mode: poll.Secret},
-			poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 2, Chairman: -1}, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}},
+		{
+			votes.VoteForm{Template: meeting.TemplatePersonnel, Mode: poll.Secret},
+			poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 2, Chairman: -1},
+			poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1},
+		},
 	} {
 		name := string(c.form.Template)
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
@@ -108,7 +141,11 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 			r := row()
 			return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 		})
-		if f, ok := h.secretary.Votes.ManualTally(at); !ok || !row().CanEnterTally || f.PresentCount != 2 || f.CurrentTally != nil || (f.Method == poll.Grade) != (len(f.Grades) == 3) {
+		if f, ok := h.secretary.Votes.ManualTally(at); !ok ||
+			!row().CanEnterTally ||
+			f.PresentCount != 2 ||
+			f.CurrentTally != nil ||
+			(f.Method == poll.Grade) != (len(f.Grades) == 3) {
 			t.Errorf("%s: the form is %+v", name, f)
 		}
 		h.secretary.mustSucceed(h.secretary.enterTally(at, c.first))
@@ -119,7 +156,12 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		if !ok || !f.IsCorrection || f.CurrentTally == nil || !reflect.DeepEqual(*f.CurrentTally, c.first) {
 			t.Errorf("%s: the reloaded form has %+v", name, f.CurrentTally)
 		}
-		h.secretary.mustSucceed(h.secretary.Device.Submit(at.Meeting, meeting.CorrectManualTally{Item: at.Item, Vote: at.Vote, Tally: c.correct, Reason: "Đếm lại"}))
+		h.secretary.mustSucceed(h.secretary.Device.Submit(at.Meeting, meeting.CorrectManualTally{
+			Item:   at.Item,
+			Vote:   at.Vote,
+			Tally:  c.correct,
+			Reason: "Đếm lại",
+		}))
 		h.member.waitFor("corrected", func() bool { return voteRowOf(t, h.member, at).CorrectionCount == 1 })
 	}
 }

@@ -29,12 +29,18 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 12)
-	secretary.mustSucceed(secretary.Device.Submit(m.id, desk.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}.ChangeCommand(m.item)))
+	secretary.mustSucceed(secretary.Device.Submit(
+		m.id,
+		desk.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}.ChangeCommand(m.item),
+	))
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
+	d.waitFor("the document", func() bool {
+		v := d.Agenda.Meeting(m.id)
+		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1
+	})
 	row := d.Agenda.Meeting(m.id).Items[0].Documents[0]
 	d.waitFor("its texts", func() bool { return d.countPagesWithCachedText(m, row) == row.PageCount })
 	title := d.Agenda.Meeting(m.id).Title
@@ -63,7 +69,9 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 		}
 	}
 	units("online")
-	if device.ErrorCode(d.Reader.FindMeetings(reader.MeetingFilter{}, "-")) != protocol.CodeInvalid || d.Reader.FindMeetings(reader.MeetingFilter{}, "") != nil || d.Reader.MeetingSearchResults().Phrase != "" {
+	if device.ErrorCode(d.Reader.FindMeetings(reader.MeetingFilter{}, "-")) != protocol.CodeInvalid ||
+		d.Reader.FindMeetings(reader.MeetingFilter{}, "") != nil ||
+		d.Reader.MeetingSearchResults().Phrase != "" {
 		t.Error("the search does not end")
 	}
 	d.Device.Close()
@@ -94,11 +102,18 @@ func TestMeetingSearchHidesResultsAfterAccessIsRevoked(t *testing.T) { // [H24a]
 	m := openTestMeeting(secretary, 3)
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
+	d.waitFor("the document", func() bool {
+		v := d.Agenda.Meeting(m.id)
+		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1
+	})
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, "báo cáo kinh tế"); len(v.Meetings) != 1 {
 		t.Fatalf("found %+v", v)
 	}
-	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
+		ID:         m.item,
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Chair},
+	}))
 	d.waitFor("the place is gone", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, d.Agenda.Meeting(m.id).Title); len(v.Meetings) != 1 {
 		t.Fatalf("by its title: %+v", v)
@@ -131,8 +146,11 @@ func TestSearchFindsPollsOnlineAndOffline(t *testing.T) { // [H24a]
 	check(true)
 	d.findMeetingsAndWait(reader.MeetingFilter{}, doc.Title)
 	r.Start()
-	secretary.mustSucceed(secretary.Device.Submit(id, meeting.SetDocumentHandling{Item: meeting.ConsultationItem, Document: doc.ID,
-		Handling: meeting.Handling{Recall: meeting.RecallNow}}))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.SetDocumentHandling{
+		Item:     meeting.ConsultationItem,
+		Document: doc.ID,
+		Handling: meeting.Handling{Recall: meeting.RecallNow},
+	}))
 	d.waitFor("the recall to remove the result", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
 	r.Stop()
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, doc.Title); len(v.Meetings) != 0 {

@@ -30,7 +30,10 @@ func TestDroppedConnectionLosesNothing(t *testing.T) {
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	for page := 1; page <= 4; page++ {
 		r.DropConnections()
-		secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: page}}))
+		secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{
+			Item:    m.item,
+			PageRef: meeting.PageRef{Document: m.doc, Page: page},
+		}))
 		reader.waitFor("the page", func() bool { return reader.Reader.View(m.id).Page == page })
 	}
 	secretary.waitFor("all carried out", func() bool { return secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
@@ -53,7 +56,11 @@ func TestRestrictedItemIsDeletedFromCache(t *testing.T) {
 	if countCachedPages(t, dir) == 0 {
 		t.Fatal("no pages in the directory")
 	}
-	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
+		ID:         m.item,
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Chair},
+	}))
 	d.waitFor("taken away", func() bool {
 		v := d.Agenda.Meeting(m.id)
 		return v.CurrentItemHidden && v.Items[0].Title == "" && countCachedPages(t, dir) == 0
@@ -205,7 +212,10 @@ func TestProjectorShowsRunningMeeting(t *testing.T) {
 	m := openTestMeeting(secretary, 3)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 3}}))
-	screen.waitFor("page 3", func() bool { v := screen.Chair.Projector(); return v.Meeting == m.id && v.Page == 3 })
+	screen.waitFor("page 3", func() bool {
+		v := screen.Chair.Projector()
+		return v.Meeting == m.id && v.Page == 3
+	})
 	secretary.Reader.ShareViewport(m.id, 0.25, 0.5)
 	screen.waitFor("the part", func() bool {
 		p := screen.Chair.Projector().Viewport
@@ -216,7 +226,11 @@ func TestProjectorShowsRunningMeeting(t *testing.T) {
 // A projector can show a meeting without being one of its participants. It shows no content of restricted agenda items.
 func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 	r := servertest.New(t)
-	err := r.Services().AddPerson(t.Context(), roster.Person{ID: "left", Kind: roster.KindProjector, Name: "Màn hình bên trái"}, servertest.PIN)
+	err := r.Services().AddPerson(
+		t.Context(),
+		roster.Person{ID: "left", Kind: roster.KindProjector, Name: "Màn hình bên trái"},
+		servertest.PIN,
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -233,7 +247,11 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 		if doc, err := screen.Reader.Document(m.id, m.item, m.documentHash); doc == nil && err != nil {
 			t.Errorf("the document: %s", err)
 		}
-		secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}}))
+		secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
+			ID:         m.item,
+			Restricted: true,
+			Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
+		}))
 		screen.waitFor("neutral words", func() bool {
 			v := screen.Chair.Projector()
 			return v.CurrentItemHidden && v.Item.ID == "" && v.Page == 0
@@ -242,7 +260,10 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 		secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.PauseSitting{Until: until}))
 		screen.waitFor("the break", func() bool { return screen.Chair.Projector().BreakEndsAt.Equal(until) })
 		secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.Close{}))
-		screen.waitFor("the end", func() bool { v := screen.Chair.Projector(); return v.Meeting == m.id && v.Phase == meeting.Closed })
+		screen.waitFor("the end", func() bool {
+			v := screen.Chair.Projector()
+			return v.Meeting == m.id && v.Phase == meeting.Closed
+		})
 	}
 }
 
@@ -257,7 +278,9 @@ func TestProjectorShowsAdvertisedAddress(t *testing.T) {
 	screen.signIn(r, servertest.Screen, false)
 	screen.waitFor("the address of others", func() bool {
 		v := screen.Chair.Projector()
-		return v.JoinURL == "https://192.168.1.10:8443" && strings.HasPrefix(v.QRCodeLink, v.JoinURL+"/join?") && strings.Contains(v.QRCodeLink, r.Fingerprint.String())
+		return v.JoinURL == "https://192.168.1.10:8443" &&
+			strings.HasPrefix(v.QRCodeLink, v.JoinURL+"/join?") &&
+			strings.Contains(v.QRCodeLink, r.Fingerprint.String())
 	})
 }
 

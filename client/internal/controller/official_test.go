@@ -70,7 +70,10 @@ func (d *testDevice) readOfficial(t *testing.T, target officialdocs.Target) []by
 	if d.Device.SessionView().CacheFailing {
 		t.Error("the page cannot be cached")
 	}
-	data := mustFetch(d, session.DocumentRef{Meeting: target.Meeting, Item: target.Ref.RouteItem(), Hash: target.Hash}.Download(session.OriginalDocument)).Data
+	data := mustFetch(
+		d,
+		session.DocumentRef{Meeting: target.Meeting, Item: target.Ref.RouteItem(), Hash: target.Hash}.Download(session.OriginalDocument),
+	).Data
 	if got := fmt.Sprintf("%x", sha256.Sum256(data)); got != target.Hash {
 		t.Errorf("downloaded %s, want %s", got, target.Hash)
 	}
@@ -133,7 +136,9 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 	})
 
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất báo cáo."}))
-	secretary.waitForMinutes(m.id, "the outdated submission", func(v officialdocs.View) bool { return v.Outdated && v.MainActions[0] == officialdocs.ActionSubmit })
+	secretary.waitForMinutes(m.id, "the outdated submission", func(v officialdocs.View) bool {
+		return v.Outdated && v.MainActions[0] == officialdocs.ActionSubmit
+	})
 	secretary.waitFor("the request to submit again", func() bool {
 		return slices.ContainsFunc(secretary.Official.Inbox(), func(e officialdocs.InboxEntry) bool {
 			return e.NeedsResubmission()
@@ -169,7 +174,8 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 			member.mustSucceed(member.Reader.FindMeetings(reader.MeetingFilter{}, "paper"))
 		}
 		found := results.Meetings
-		return len(found) == 1 && slices.ContainsFunc(found[0].Hits, func(h protocol.MeetingHit) bool { return h.Official == official.Minutes && h.Version == 2 })
+		return len(found) == 1 &&
+			slices.ContainsFunc(found[0].Hits, func(h protocol.MeetingHit) bool { return h.Official == official.Minutes && h.Version == 2 })
 	})
 	found := member.searchAndWait(m.id, reader.SearchScope{}, "paper")
 	if len(found.Groups) != 1 || found.Groups[0].Title != "Biên bản số "+v.Number || found.Hits()[0].Official != minutesRef {
@@ -227,7 +233,10 @@ func TestMinutesAreSignedDigitally(t *testing.T) {
 
 	v = chair.openFromInbox(m.id, official.StepSign)
 	upload := func(data []byte) error {
-		file := session.UploadFile{Size: int64(len(data)), Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }}
+		file := session.UploadFile{
+			Size: int64(len(data)),
+			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
+		}
 		return awaitError(func(done func(error)) { chair.Official.AttachSignedFile(v.Target, v.SignerRole, file, done) })
 	}
 	approved := chair.readOfficial(t, v.Target)
@@ -236,7 +245,11 @@ func TestMinutesAreSignedDigitally(t *testing.T) {
 
 	sign := func(name string) {
 		choice := signing.Choice{Method: signing.KeyFile, FilePath: boundIdentity(r, name, signtest.ECDSA()).WritePKCS12(t)}
-		doc := signing.Document{MeetingID: m.id, Ref: minutesRef, SigningTarget: protocol.SigningTarget{Version: v.Version, Hash: v.Hash, Role: v.SignerRole}}
+		doc := signing.Document{
+			MeetingID:     m.id,
+			Ref:           minutesRef,
+			SigningTarget: protocol.SigningTarget{Version: v.Version, Hash: v.Hash, Role: v.SignerRole},
+		}
 		secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Signing.Sign(doc, choice, signtest.Password, done) }))
 	}
 	v = secretary.waitForMinutes(m.id, "the chair's signature", func(v officialdocs.View) bool { return len(v.Signatures) == 1 })

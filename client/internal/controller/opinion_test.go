@@ -38,7 +38,12 @@ func countPendingOpinions(d *testDevice, meetingID string) int {
 
 func TestWrittenOpinions(t *testing.T) {
 	deadline := time.Now().Add(72 * time.Hour).Truncate(time.Minute)
-	h := newVoteFixture(t, votes.VoteForm{Question: "Cho ý kiến dự thảo?", Template: meeting.TemplateWrittenOpinions, Mode: poll.NamesShownAfterResult, Deadline: deadline})
+	h := newVoteFixture(t, votes.VoteForm{
+		Question: "Cho ý kiến dự thảo?",
+		Template: meeting.TemplateWrittenOpinions,
+		Mode:     poll.NamesShownAfterResult,
+		Deadline: deadline,
+	})
 	if f, ok := h.secretary.Votes.VoteForm(h.voteRef); !ok || !f.Deadline.Equal(deadline) || !f.Template.IsWrittenOpinion() {
 		t.Errorf("the form is %+v", f)
 	}
@@ -69,13 +74,18 @@ func TestWrittenOpinions(t *testing.T) {
 	h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 && len(h.currentVoteRow().NotYetVoted) == 1 })
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CloseVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.secretary.waitFor("the count", func() bool { return h.currentVoteRow().Result != nil })
-	if r := h.currentVoteRow().Result; len(r.NamedBallots) != 1 || r.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || h.currentVoteRow().ResultIsPublic {
+	if r := h.currentVoteRow().Result; len(r.NamedBallots) != 1 ||
+		r.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" ||
+		h.currentVoteRow().ResultIsPublic {
 		t.Errorf("the secretary's summary is %+v", r)
 	}
 	if b, _ := h.chair.Votes.Ballot(h.voteRef); b.Result != nil {
 		t.Errorf("a voter sees %+v before the announcement", b.Result)
 	}
-	h.member.waitFor("it is over", func() bool { _, ok := findVoteInAgenda(h.member, h.voteRef); return !ok })
+	h.member.waitFor("it is over", func() bool {
+		_, ok := findVoteInAgenda(h.member, h.voteRef)
+		return !ok
+	})
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.AnnounceVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.chair.waitFor("the result on the agenda", func() bool {
 		v, _ := findVoteInAgenda(h.chair, h.voteRef)
@@ -89,13 +99,19 @@ func TestWrittenOpinions(t *testing.T) {
 
 func TestAgendaShowsAnnouncedResults(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
-	h.member.waitFor("the prepared vote", func() bool { v, _ := findVoteInAgenda(h.member, h.voteRef); return v.IsUndecided })
+	h.member.waitFor("the prepared vote", func() bool {
+		v, _ := findVoteInAgenda(h.member, h.voteRef)
+		return v.IsUndecided
+	})
 	h.openVote()
 	h.castBallot(h.member, 0)
 	h.castBallot(h.chair, 0)
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CloseVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.secretary.waitFor("counted", func() bool { return h.currentVoteRow().Result != nil })
-	h.member.waitFor("closed", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.State == meeting.Tallied })
+	h.member.waitFor("closed", func() bool {
+		b, _ := h.member.Votes.Ballot(h.voteRef)
+		return b.State == meeting.Tallied
+	})
 	if v, _ := findVoteInAgenda(h.member, h.voteRef); !v.IsUndecided || v.Verdict != "" || !v.ResultText.Empty() {
 		t.Error("the result is shown before it was announced")
 	}

@@ -16,7 +16,11 @@ import (
 // switchRoom goes to a meeting in another room and returns the resulting error.
 func (d *testDevice) switchRoom(target *servertest.Room, meetingID string) error {
 	err := make(chan error, 1)
-	d.Device.SwitchRoom(protocol.OtherRoom{ID: target.ID, Name: "Phòng kia", Port: target.Port(), Fingerprint: target.Fingerprint.String()}, meetingID, func(c error) { err <- c })
+	d.Device.SwitchRoom(
+		protocol.OtherRoom{ID: target.ID, Name: "Phòng kia", Port: target.Port(), Fingerprint: target.Fingerprint.String()},
+		meetingID,
+		func(c error) { err <- c },
+	)
 	return <-err
 }
 
@@ -135,7 +139,15 @@ func TestWebClientNavigatesToOtherRoom(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewRoomSharingAccounts()
 	var went []any
-	d := startDeviceWith(t, device.Options{CacheDir: t.TempDir(), HomeURL: province.URL, OpenRoomPage: func(base, meeting string, shared bool) { went = []any{base, meeting, shared} }}, nil)
+	d := startDeviceWith(
+		t,
+		device.Options{
+			CacheDir:     t.TempDir(),
+			HomeURL:      province.URL,
+			OpenRoomPage: func(base, meeting string, shared bool) { went = []any{base, meeting, shared} },
+		},
+		nil,
+	)
 	d.signInToHomeRoom(true)
 	d.mustSucceed(d.switchRoom(ward, "w"))
 	if len(went) != 3 || went[0] != ward.URL || went[1] != "w" || went[2] != true {
@@ -165,7 +177,11 @@ func TestSwitchToRoomWithOwnHostName(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(province, servertest.Delegate, false)
 	err := make(chan error, 1)
-	d.Device.SwitchRoom(protocol.OtherRoom{ID: ward.ID, Host: "localhost", HostPort: ward.Port(), Fingerprint: ward.Fingerprint.String()}, "any", func(c error) { err <- c })
+	d.Device.SwitchRoom(
+		protocol.OtherRoom{ID: ward.ID, Host: "localhost", HostPort: ward.Port(), Fingerprint: ward.Fingerprint.String()},
+		"any",
+		func(c error) { err <- c },
+	)
 	d.mustSucceed(<-err)
 	if base := d.Device.CurrentLogin().Session.Server().BaseURL(); !d.isInRoom(ward) || !strings.HasPrefix(base, "https://localhost:") {
 		t.Errorf("the device is at %s", base)

@@ -37,7 +37,10 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 				choice = (choice + 1) % 3
 				h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{choice}}))
 				h.member.mustSucceed(h.member.Annotations.AddStroke(h.id, h.member.Annotations.Ink(h.id).Target, penStroke(t, 10, 10)))
-				h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.RemindVoters{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
+				h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.RemindVoters{
+					Item: h.voteRef.Item,
+					Vote: h.voteRef.Vote,
+				}))
 			}
 			for _, d := range []*testDevice{h.secretary, h.member} {
 				d.waitFor("all is done", func() bool { return d.Agenda.Meeting(h.id).Status.PendingCommands == 0 })

@@ -22,7 +22,10 @@ func BenchmarkNextPage(b *testing.B) {
 			secretary.signIn(r, servertest.Secretary, false)
 			m := openTestMeetingWith(secretary, samplePDF(c.title, 1))
 			var doc *reader.Document
-			secretary.waitFor("the document", func() bool { doc, _ = secretary.Reader.Document(m.id, m.item, m.documentHash); return doc != nil })
+			secretary.waitFor("the document", func() bool {
+				doc, _ = secretary.Reader.Document(m.id, m.item, m.documentHash)
+				return doc != nil
+			})
 			var data []byte
 			secretary.waitFor("on the device", func() (ok bool) {
 				data, ok = secretary.Device.CurrentLogin().Session.CachedPageImage(m.documentRef(), 1, c.width)

@@ -24,12 +24,20 @@ func TestSetPINsInBulk(t *testing.T) {
 		return p
 	}
 	told := make(chan admin.BulkPINChangeProgress, 10)
-	secretary.RoomAdmin.SetPINs([]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate}, next, func(p admin.BulkPINChangeProgress) { told <- p })
+	secretary.RoomAdmin.SetPINs(
+		[]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate},
+		next,
+		func(p admin.BulkPINChangeProgress) { told <- p },
+	)
 	var last admin.BulkPINChangeProgress
 	for !last.Finished {
 		last = <-told
 	}
-	if last.DoneCount != 2 || len(last.FailedPeople) != 1 || last.FailedPeople[0] != "nobody" || last.ErrorCode != "not_found" || !bytes.HasPrefix(last.HandoutPDF, []byte("%PDF")) {
+	if last.DoneCount != 2 ||
+		len(last.FailedPeople) != 1 ||
+		last.FailedPeople[0] != "nobody" ||
+		last.ErrorCode != "not_found" ||
+		!bytes.HasPrefix(last.HandoutPDF, []byte("%PDF")) {
 		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.DoneCount, last.FailedPeople, last.ErrorCode, len(last.HandoutPDF))
 	}
 	last.HandoutPDF = nil
@@ -43,7 +51,11 @@ func TestSetPINsInBulk(t *testing.T) {
 	d.Device.ConfirmKeyCode()
 	d.Device.SignInAs(servertest.Delegate, "845217", false)
 	d.waitFor("inside with the new PIN", func() bool { return d.Device.Stage() == device.StageSignedIn })
-	d.RoomAdmin.SetPINs([]meeting.PersonID{servertest.Chair}, func() string { return "519402" }, func(p admin.BulkPINChangeProgress) { told <- p })
+	d.RoomAdmin.SetPINs(
+		[]meeting.PersonID{servertest.Chair},
+		func() string { return "519402" },
+		func(p admin.BulkPINChangeProgress) { told <- p },
+	)
 	for last = <-told; !last.Finished; {
 		last = <-told
 	}

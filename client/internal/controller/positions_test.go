@@ -21,12 +21,16 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("the documents", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 2 })
+	d.waitFor("the documents", func() bool {
+		v := d.Agenda.Meeting(m.id)
+		return len(v.Items) == 1 && len(v.Items[0].Documents) == 2
+	})
 	other := d.Agenda.Meeting(m.id).Items[0].Documents[1].ID
 	at := func(want string) {
 		t.Helper()
 		v := d.Reader.View(m.id)
-		got := fmt.Sprintf("%s/%d %t %t", map[meeting.DocumentID]string{m.doc: "a", other: "b"}[v.Position.Place.Document], v.Page, v.CanGoBack, v.CanGoForward)
+		got := fmt.Sprintf("%s/%d %t %t",
+			map[meeting.DocumentID]string{m.doc: "a", other: "b"}[v.Position.Place.Document], v.Page, v.CanGoBack, v.CanGoForward)
 		if got != want {
 			t.Errorf("at %s, want %s", got, want)
 		}
@@ -88,7 +92,9 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	second.signIn(r, servertest.Delegate, false)
 	second.Device.OpenMeeting(m.id)
 	second.waitFor("the other device's places", func() bool {
-		return len(second.Reader.Bookmarks(m.id)) == 2 && second.Reader.LastReadPage(m.id, m.item, m.doc) == 25 && second.Reader.LastReadPage(m.id, m.item, other) == 7
+		return len(second.Reader.Bookmarks(m.id)) == 2 &&
+			second.Reader.LastReadPage(m.id, m.item, m.doc) == 25 &&
+			second.Reader.LastReadPage(m.id, m.item, other) == 7
 	})
 	second.mustSucceed(second.Reader.OpenDocument(m.id, m.item, m.doc, 0, 12))
 	second.mustSucceed(second.Reader.ToggleBookmark(m.id, second.Reader.CurrentPosition(m.id)))
@@ -147,7 +153,10 @@ func TestOfflineReadingPositionsAreMerged(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("the documents", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 2 })
+	d.waitFor("the documents", func() bool {
+		v := d.Agenda.Meeting(m.id)
+		return len(v.Items) == 1 && len(v.Items[0].Documents) == 2
+	})
 	other := d.Agenda.Meeting(m.id).Items[0].Documents[1].ID
 	r.Stop()
 	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
@@ -165,6 +174,8 @@ func TestOfflineReadingPositionsAreMerged(t *testing.T) {
 	second.signIn(r, servertest.Delegate, false)
 	second.Device.OpenMeeting(m.id)
 	second.waitFor("what was read without the server", func() bool {
-		return second.Reader.LastReadPage(m.id, m.item, m.doc) == 38%9+1 && second.Reader.LastReadPage(m.id, m.item, other) == 39%9+1 && len(second.Reader.Bookmarks(m.id)) == 1
+		return second.Reader.LastReadPage(m.id, m.item, m.doc) == 38%9+1 &&
+			second.Reader.LastReadPage(m.id, m.item, other) == 39%9+1 &&
+			len(second.Reader.Bookmarks(m.id)) == 1
 	})
 }

@@ -51,7 +51,10 @@ func TestUnsentPageTurnIsFlagged(t *testing.T) {
 	m := openTestMeeting(secretary, 3)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 1}}))
-	secretary.waitFor("presented", func() bool { v := secretary.Reader.View(m.id); return v.Status.PendingCommands == 0 && v.Page == 1 })
+	secretary.waitFor("presented", func() bool {
+		v := secretary.Reader.View(m.id)
+		return v.Status.PendingCommands == 0 && v.Page == 1
+	})
 	r.Stop()
 	secretary.waitFor("offline", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.ConnOffline })
 	if secretary.Reader.View(m.id).Presenting.PageTurnUnsent {

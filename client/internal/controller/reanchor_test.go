@@ -22,19 +22,33 @@ import (
 func setupReplacedDocument(t *testing.T) *inkFixture {
 	t.Helper()
 	b := newInkFixture(t)
-	b.secretary.MeetingAdmin.ReplaceFile(b.meeting.id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" budget roads schools", 3))
+	b.secretary.MeetingAdmin.ReplaceFile(
+		b.meeting.id,
+		b.meeting.item,
+		b.meeting.doc,
+		samplePDF(servertest.TitlePrefixTopicPerPage+" budget roads schools", 3),
+	)
 	b.reader.waitFor("the second version", func() bool {
 		_, all := b.reader.Reader.Versions(b.meeting.id, b.meeting.item, b.meeting.doc)
 		return len(all) == 2
 	})
 	for page := 1; page <= 3; page++ {
 		b.reader.mustSucceed(b.reader.Reader.OpenDocument(b.meeting.id, b.meeting.item, b.meeting.doc, 2, page))
-		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, penStroke(t, 100, 110)))
+		b.reader.mustSucceed(b.reader.Annotations.AddStroke(
+			b.meeting.id,
+			b.reader.Annotations.Ink(b.meeting.id).Target,
+			penStroke(t, 100, 110),
+		))
 		b.reader.mustSucceed(b.reader.Reader.ToggleBookmark(b.meeting.id, b.reader.Reader.CurrentPosition(b.meeting.id)))
 	}
 	b.reader.Reader.LeaveReader(b.meeting.id)
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
-	b.secretary.MeetingAdmin.ReplaceFile(b.meeting.id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" cover budget bridges schools", 4))
+	b.secretary.MeetingAdmin.ReplaceFile(
+		b.meeting.id,
+		b.meeting.item,
+		b.meeting.doc,
+		samplePDF(servertest.TitlePrefixTopicPerPage+" cover budget bridges schools", 4),
+	)
 	b.reader.waitFor("the third version", func() bool {
 		_, all := b.reader.Reader.Versions(b.meeting.id, b.meeting.item, b.meeting.doc)
 		return len(all) == 3
@@ -130,7 +144,10 @@ func TestAnnotationsMoveToNewDocumentVersionOffline(t *testing.T) {
 	at := session.DocumentRef{Meeting: id, Item: b.meeting.item}
 	_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
 	at.Hash = all[2].Hash
-	d.waitFor("fetched ahead", func() bool { _, ok := d.Device.CurrentLogin().Session.CachedAnchorMap(at, all[1].Hash); return ok })
+	d.waitFor("fetched ahead", func() bool {
+		_, ok := d.Device.CurrentLogin().Session.CachedAnchorMap(at, all[1].Hash)
+		return ok
+	})
 	d.Device.Close()
 	b.room.Stop()
 	d = startDevice(t, b.readerCacheDir)
@@ -158,16 +175,25 @@ func TestClearInkOnNewVersion(t *testing.T) {
 	d := b.secretary
 	id := b.meeting.id
 	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" budget roads", 2))
-	d.waitFor("the second version", func() bool { _, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc); return len(all) == 2 })
+	d.waitFor("the second version", func() bool {
+		_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
+		return len(all) == 2
+	})
 	for page := 1; page <= 2; page++ {
-		d.mustSucceed(d.Device.Submit(id, meeting.ShowPage{Item: b.meeting.item, PageRef: meeting.PageRef{Document: b.meeting.doc, Version: 2, Page: page}}))
+		d.mustSucceed(d.Device.Submit(id, meeting.ShowPage{
+			Item:    b.meeting.item,
+			PageRef: meeting.PageRef{Document: b.meeting.doc, Version: 2, Page: page},
+		}))
 		d.Reader.BackToPresenter(id)
 		d.waitFor("the page", func() bool { return d.Reader.View(id).Page == page && d.Reader.View(id).Position.Place.Version == 2 })
 		b.selectSharedLayer(t)
 		d.mustSucceed(d.Annotations.AddStroke(id, d.Annotations.Ink(id).Target, penStroke(t, 100, 110)))
 	}
 	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" cover budget roads", 3))
-	d.waitFor("the third version", func() bool { _, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc); return len(all) == 3 })
+	d.waitFor("the third version", func() bool {
+		_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
+		return len(all) == 3
+	})
 	d.waitFor("the third version's ink", func() bool { return describeAnnotations(d, b, 3, 3) == "0 1 1" })
 	d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 3, 2))
 	if v := d.Annotations.Ink(id); !v.CanClear || v.OldestSourceVersion != 2 {

@@ -21,7 +21,10 @@ func TestRecognizedTextReachesOfflineSearch(t *testing.T) {
 	d.waitFor("the pending texts", func() bool { return d.countPagesWithCachedText(m, row) == 3 })
 	d.waitFor("the progress", func() bool { return len(d.Reader.Recognition(m.id, m.item, row.Hash).Pending) == 3 })
 	var doc *reader.Document
-	d.waitFor("the document", func() bool { doc, _ = d.Reader.Document(m.id, m.item, row.Hash); return doc != nil })
+	d.waitFor("the document", func() bool {
+		doc, _ = d.Reader.Document(m.id, m.item, row.Hash)
+		return doc != nil
+	})
 
 	r.Stop()
 	r.WithOCR = true
@@ -30,7 +33,10 @@ func TestRecognizedTextReachesOfflineSearch(t *testing.T) {
 	search := func(offline bool) {
 		t.Helper()
 		v := d.searchAndWait(m.id, reader.SearchScope{}, "nha nuoc")
-		if v.SearchedCacheOnly != offline || v.HitCount != 3 || !v.Hits()[0].IsMachineRead || len(v.UnsearchableDocuments)+v.UnindexedPageCount > 0 {
+		if v.SearchedCacheOnly != offline ||
+			v.HitCount != 3 ||
+			!v.Hits()[0].IsMachineRead ||
+			len(v.UnsearchableDocuments)+v.UnindexedPageCount > 0 {
 			t.Errorf("offline %v: %+v", offline, v)
 		}
 	}

@@ -38,7 +38,9 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 			m := openTestMeeting(secretary, 3)
 			d.signIn(room, servertest.Delegate, shared)
 			d.Device.OpenMeeting(m.id)
-			d.waitFor("the meeting", func() bool { return len(d.Agenda.Meeting(m.id).Items) == 1 && d.Device.SessionView().NotesLoaded[m.id] })
+			d.waitFor("the meeting", func() bool {
+				return len(d.Agenda.Meeting(m.id).Items) == 1 && d.Device.SessionView().NotesLoaded[m.id]
+			})
 			to := annotations.StrokeDestination{Layer: meeting.LayerID{Item: m.item, Document: m.doc}, Page: 1, Version: 1}
 			file := room.Backup()
 			d.mustSucceed(d.Annotations.AddStroke(m.id, to, penStroke(t, 50, 50)))
@@ -86,7 +88,10 @@ func TestNotesAreResentAfterServerRestore(t *testing.T) {
 	b.reader.Device.OpenMeeting(id)
 	b.reader.waitFor("live", func() bool {
 		v := b.reader.Device.SessionView()
-		return v.ConnState == session.ConnLive && v.PendingCommandCount == 0 && v.NotesLoaded[id] && v.RestoreReport.ResentNoteCount == len(late)
+		return v.ConnState == session.ConnLive &&
+			v.PendingCommandCount == 0 &&
+			v.NotesLoaded[id] &&
+			v.RestoreReport.ResentNoteCount == len(late)
 	})
 	if n := written(b.reader); n != 3 {
 		t.Errorf("%d strokes on the device, want 3", n)
@@ -121,7 +126,9 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 	second.signInAgain(servertest.Delegate, false)
 	second.Device.OpenMeeting(id)
 	second.waitFor("live", func() bool {
-		return second.Device.SessionView().ConnState == session.ConnLive && count(second) == 1 && second.Device.SessionView().PendingCommandCount == 0
+		return second.Device.SessionView().ConnState == session.ConnLive &&
+			count(second) == 1 &&
+			second.Device.SessionView().PendingCommandCount == 0
 	})
 	if n := second.Device.SessionView().RestoreReport.ResentNoteCount; n != 0 {
 		t.Errorf("%d notes were resent", n)
@@ -144,7 +151,9 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	secretary.mustSucceed(err)
 	secretary.waitFor("all of it", func() bool {
 		v := secretary.Agenda.Meetings()
-		return v.Status.PendingCommands == 0 && len(v.Running)+len(v.Upcoming)+len(v.Past) == 2 && len(secretary.Agenda.Meeting(m.id).Items) == 2
+		return v.Status.PendingCommands == 0 &&
+			len(v.Running)+len(v.Upcoming)+len(v.Past) == 2 &&
+			len(secretary.Agenda.Meeting(m.id).Items) == 2
 	})
 	room.RestoreBackup(file)
 	secretary.signInAgain(servertest.Secretary, false)

@@ -30,7 +30,9 @@ func publishFutureMeeting(d *testDevice) string {
 	d.mustSucceed(err)
 	_, err = d.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(err)
-	d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}}))
+	d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true},
+	}))
 	d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}}))
 	d.mustSucceed(d.Device.Submit(id, meeting.Publish{}))
 	d.waitFor("sent", func() bool { return d.MeetingAdmin.MeetingEditorView(id).Status.PendingCommands == 0 })
@@ -47,13 +49,22 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	guest.waitFor("the invitation", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.NeedsAnswer() })
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemindInvited{}))
 	guest.waitFor("the reminder", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.Reminded })
-	guest.mustSucceed(guest.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng"}))
+	guest.mustSucceed(guest.Agenda.AnswerInvitation(id, meeting.GiveRSVP{
+		Reply:    meeting.SendsSubstitute,
+		Name:     "Phạm Thị Chi",
+		Position: "Phó Chánh Văn phòng",
+	}))
 	if got := guest.Agenda.Meeting(id).Invitation; got.Answer.Reply != meeting.SendsSubstitute || got.Reminded {
 		t.Errorf("the user's own answer is not shown immediately: %+v", got)
 	}
-	secretary.waitFor("the answer", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses.StandInCount == 1 })
+	secretary.waitFor("the answer", func() bool {
+		return secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses.StandInCount == 1
+	})
 	v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses
-	if v.UnansweredCount != 1 || v.InviteeCount() != 2 || !v.CanRecordResponses || v.Rows[1].RecordedByName != "" && v.Rows[0].RecordedByName != "" {
+	if v.UnansweredCount != 1 ||
+		v.InviteeCount() != 2 ||
+		!v.CanRecordResponses ||
+		v.Rows[1].RecordedByName != "" && v.Rows[0].RecordedByName != "" {
 		t.Errorf("answers: %+v", v)
 	}
 	if err := guest.Device.Submit(id, meeting.RemindInvited{}); device.ErrorCode(err) != string(meeting.NotAllowed) {

@@ -14,8 +14,16 @@ import (
 
 func TestCustomRuleAppliesToVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
-	rule := roster.Rule{ID: "working-rules", Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers,
-		Need: roster.Fraction{Num: 2, Den: 3}, Tie: roster.TieFails, StandIns: true}
+	rule := roster.Rule{
+		ID:       "working-rules",
+		Name:     "Quy chế làm việc",
+		Source:   "Quyết định số 12/QĐ-UBND",
+		Date:     "2026-09-05",
+		Base:     roster.VoteBaseAllMembers,
+		Need:     roster.Fraction{Num: 2, Den: 3},
+		Tie:      roster.TieFails,
+		StandIns: true,
+	}
 	answered := make(chan error, 1)
 	h.secretary.Device.Send(protocol.SaveVotingRule.With(rule, string(rule.ID)).Call, nil, func(err error) { answered <- err })
 	h.secretary.mustSucceed(<-answered)

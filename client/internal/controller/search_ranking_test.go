@@ -55,7 +55,12 @@ func TestExactMatchesComeBeforeNearMisses(t *testing.T) { // [H23] [H24a]
 			}
 		}
 		all := d.findMeetingsAndWait(reader.MeetingFilter{}, "1250").Meetings
-		if len(all) != 3 || all[0].Meeting.ID != m.id || all[0].IsNear() || all[0].Pages != 2*pages || !all[1].IsNear() || !all[2].IsNear() {
+		if len(all) != 3 ||
+			all[0].Meeting.ID != m.id ||
+			all[0].IsNear() ||
+			all[0].Pages != 2*pages ||
+			!all[1].IsNear() ||
+			!all[2].IsNear() {
 			t.Fatalf("meetings: %+v", all)
 		}
 		return all[0].Hits
@@ -77,19 +82,43 @@ func TestOnlyTheAuthorFindsAPrivateNote(t *testing.T) { // [H23] [H24a]
 	m := openTestMeeting(secretary, 3)
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
+	d.waitFor("the document", func() bool {
+		v := d.Agenda.Meeting(m.id)
+		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1
+	})
 	doc := d.Agenda.Meeting(m.id).Items[0].Documents[0]
 	at, _ := ink.Box{MinX: 50, MinY: 50, MaxX: 200, MaxY: 80}.Pack()
-	d.mustSucceed(d.Annotations.AddStroke(m.id, annotations.StrokeDestination{Layer: meeting.LayerID{Item: m.item, Document: doc.ID}, Page: 2, Version: 1},
-		ink.Stroke{ID: annotations.NewStrokeID(), Tool: ink.Note, Ink: at, Text: "Hỏi lại ngân sách"}))
-	want := []protocol.MeetingHit{{In: protocol.HitInNote, Item: string(m.item), Number: "1", Title: doc.Title, Document: string(doc.ID), Version: 1, Page: 2, Before: "Hỏi lại", Match: "ngân sách", Near: true}}
+	d.mustSucceed(
+		d.Annotations.AddStroke(
+			m.id,
+			annotations.StrokeDestination{Layer: meeting.LayerID{Item: m.item, Document: doc.ID}, Page: 2, Version: 1},
+			ink.Stroke{ID: annotations.NewStrokeID(), Tool: ink.Note, Ink: at, Text: "Hỏi lại ngân sách"},
+		),
+	)
+	want := []protocol.MeetingHit{
+		{
+			In:       protocol.HitInNote,
+			Item:     string(m.item),
+			Number:   "1",
+			Title:    doc.Title,
+			Document: string(doc.ID),
+			Version:  1,
+			Page:     2,
+			Before:   "Hỏi lại",
+			Match:    "ngân sách",
+			Near:     true,
+		},
+	}
 	find := func(d *testDevice) (inMeeting, acrossMeetings []protocol.MeetingHit) {
 		for _, found := range d.findMeetingsAndWait(reader.MeetingFilter{}, "ngân sach").Meetings {
 			acrossMeetings = append(acrossMeetings, found.Hits...)
 		}
 		return d.searchAndWait(m.id, reader.SearchScope{}, "ngân sach").Own, acrossMeetings
 	}
-	d.waitFor("the note", func() bool { a, b := find(d); return reflect.DeepEqual(a, want) && reflect.DeepEqual(b, want) })
+	d.waitFor("the note", func() bool {
+		a, b := find(d)
+		return reflect.DeepEqual(a, want) && reflect.DeepEqual(b, want)
+	})
 	if a, b := find(secretary); len(a)+len(b) > 0 {
 		t.Errorf("the secretary finds %+v and %+v", a, b)
 	}

@@ -58,7 +58,10 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
 	rows := func() []agenda.DocumentRow { return d.Agenda.Meeting(m.id).Items[0].Documents }
-	d.waitFor("the documents", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 3 })
+	d.waitFor("the documents", func() bool {
+		v := d.Agenda.Meeting(m.id)
+		return len(v.Items) == 1 && len(v.Items[0].Documents) == 3
+	})
 	for _, row := range rows() {
 		d.waitFor("the texts of "+row.Title, func() bool { return d.countPagesWithCachedText(m, row) == row.PageCount })
 	}
@@ -67,8 +70,16 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 		typed string
 		total int
 	}
-	all := []asked{{reader.SearchScope{}, "ĐẦU TƯ", 70}, {reader.SearchScope{}, "dau tu cong", 70}, {reader.SearchScope{}, "đau", 70}, {reader.SearchScope{}, "báo cao 07", 1}, {reader.SearchScope{}, "báo cáo 7", 1},
-		{reader.SearchScope{Hash: rows()[0].Hash}, "bao cao", 12}, {reader.SearchScope{Item: m.item}, "1", 2}, {reader.SearchScope{Hash: rows()[1].Hash}, "bao cao", 0}}
+	all := []asked{
+		{reader.SearchScope{}, "ĐẦU TƯ", 70},
+		{reader.SearchScope{}, "dau tu cong", 70},
+		{reader.SearchScope{}, "đau", 70},
+		{reader.SearchScope{}, "báo cao 07", 1},
+		{reader.SearchScope{}, "báo cáo 7", 1},
+		{reader.SearchScope{Hash: rows()[0].Hash}, "bao cao", 12},
+		{reader.SearchScope{Item: m.item}, "1", 2},
+		{reader.SearchScope{Hash: rows()[1].Hash}, "bao cao", 0},
+	}
 	online := map[asked]reader.SearchView{}
 	for _, a := range all {
 		v := d.searchAndWait(m.id, a.in, a.typed)
@@ -78,10 +89,15 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 		online[a] = v
 	}
 	v := online[all[0]]
-	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].ItemNumber != "1" || v.Groups[0].Hits[69].Position.Place.Page != 70 {
+	if len(v.Groups) != 1 ||
+		v.Groups[0].Title != "Đầu tư công" ||
+		v.Groups[0].ItemNumber != "1" ||
+		v.Groups[0].Hits[69].Position.Place.Page != 70 {
 		t.Errorf("groups: %+v", v.Groups)
 	}
-	if len(v.UnsearchableDocuments) != 1 || !v.UnsearchableDocuments[0].AllPagesAreScans || v.UnsearchableDocuments[0].Title != servertest.TitlePrefixNoText {
+	if len(v.UnsearchableDocuments) != 1 ||
+		!v.UnsearchableDocuments[0].AllPagesAreScans ||
+		v.UnsearchableDocuments[0].Title != servertest.TitlePrefixNoText {
 		t.Errorf("scans: %+v", v.UnsearchableDocuments)
 	}
 	d.Device.Close()
@@ -92,7 +108,10 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	for _, a := range all {
 		v := d.searchAndWait(m.id, a.in, a.typed)
 		want := online[a]
-		if !v.SearchedCacheOnly || v.UncachedPageCount != 0 || !reflect.DeepEqual(v.Groups, want.Groups) || !reflect.DeepEqual(v.UnsearchableDocuments, want.UnsearchableDocuments) {
+		if !v.SearchedCacheOnly ||
+			v.UncachedPageCount != 0 ||
+			!reflect.DeepEqual(v.Groups, want.Groups) ||
+			!reflect.DeepEqual(v.UnsearchableDocuments, want.UnsearchableDocuments) {
 			t.Errorf("%+v without the server: %+v, with it %+v", a, v, want)
 		}
 	}
@@ -106,10 +125,17 @@ func TestSearchRespectsAccess(t *testing.T) {
 	m := openTestMeeting(secretary, 3)
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
-	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
+	d.waitFor("the document", func() bool {
+		v := d.Agenda.Meeting(m.id)
+		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1
+	})
 	// The server extracts text in the background, page by page.
 	d.waitFor("all hits", func() bool { return d.searchAndWait(m.id, reader.SearchScope{}, "báo cáo").HitCount == 3 })
-	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Restricted: true, Audience: []meeting.PersonID{servertest.Chair}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
+		ID:         m.item,
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Chair},
+	}))
 	d.waitFor("hits that are not for him any more go", func() bool { return d.Reader.SearchResults(m.id).HitCount == 0 })
 	if v := d.searchAndWait(m.id, reader.SearchScope{Item: m.item}, "báo cáo"); v.ErrorCode != protocol.CodeNotFound {
 		t.Errorf("in an item that the user may not see: %+v", v)

@@ -37,7 +37,11 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	office.mustSucceed(office.Minutes.TakeNote(m.id, "", "Đề nghị làm rõ số liệu"))
 	office.mustSucceed(office.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất phương án 1"}))
-	delegate.mustSucceed(delegate.Device.Submit(m.id, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: secretariat.ServiceKindQuestion, Text: "Phụ lục 3 ở đâu?"}))
+	delegate.mustSucceed(delegate.Device.Submit(m.id, meeting.RequestService{
+		Call: secretariat.ServiceRequestID(uuid.NewString()),
+		Type: secretariat.ServiceKindQuestion,
+		Text: "Phụ lục 3 ở đâu?",
+	}))
 	if rows := office.Minutes.NotesView(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
 		t.Errorf("without the server: %+v", rows)
 	}
@@ -49,7 +53,11 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 		mine := delegate.Requests.AssistanceRequests(m.id).OwnRequests
 		return len(mine) == 1 && mine[0].State == secretariat.ServiceRequestSeen
 	})
-	office.mustSucceed(office.Device.Submit(m.id, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), To: servertest.Delegate, Text: "Trang 14"}))
+	office.mustSucceed(office.Device.Submit(m.id, meeting.Announce{
+		Notice: secretariat.AnnouncementID(uuid.NewString()),
+		To:     servertest.Delegate,
+		Text:   "Trang 14",
+	}))
 	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Requests.Announcements(m.id)) == 1 })
 	office.waitFor("the note on the server", func() bool { return office.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
 	rows := office.Minutes.NotesView(m.id, "", 9).Rows

@@ -27,7 +27,11 @@ func TestDeviceLearnsOfTrustChanges(t *testing.T) {
 	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
 	file := func(name string, data []byte) desk.File {
-		return desk.File{Name: name, Size: int64(len(data)), Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }}
+		return desk.File{
+			Name: name,
+			Size: int64(len(data)),
+			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
+		}
 	}
 	pdf, certificate, _ := servertest.SignedPDF(t)
 	secretary.MeetingAdmin.AttachFile(id, item, file("a.pdf", pdf))

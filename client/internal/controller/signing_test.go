@@ -44,7 +44,11 @@ func newSigningFixture(t *testing.T) *signingFixture {
 	f.secretary.waitFor("closing", func() bool { return f.secretary.Agenda.Meeting(f.meetingID).Status.PendingCommands == 0 })
 	f.room.AddOffice()
 	mustFetch(f.secretary, protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, f.meetingID, string(minutesToSign.Type)))
-	mustFetch(f.chair, protocol.ApproveDocument.With(protocol.OfficialFile{Version: 1, Hash: f.latest().File.Hash}, f.meetingID, string(minutesToSign.Type)))
+	mustFetch(f.chair, protocol.ApproveDocument.With(
+		protocol.OfficialFile{Version: 1, Hash: f.latest().File.Hash},
+		f.meetingID,
+		string(minutesToSign.Type),
+	))
 	return f
 }
 
@@ -55,7 +59,11 @@ func (f *signingFixture) latest() official.Version {
 }
 
 func (f *signingFixture) document(role official.SignerRole) signing.Document {
-	return signing.Document{MeetingID: f.meetingID, Ref: minutesToSign, SigningTarget: protocol.SigningTarget{Version: 1, Hash: f.latest().LatestFile().Hash, Role: role}}
+	return signing.Document{
+		MeetingID:     f.meetingID,
+		Ref:           minutesToSign,
+		SigningTarget: protocol.SigningTarget{Version: 1, Hash: f.latest().LatestFile().Hash, Role: role},
+	}
 }
 
 // sign signs, and checks the error code and that the document has changed only if there is none.
@@ -100,7 +108,13 @@ func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
 	f.sign(f.secretary, f.document(official.SecretarySigner), secretaryFile, "wrong", signing.CodeWrongPassword)
 	f.sign(f.secretary, f.document(official.SecretarySigner), secretaryFile, signtest.Password, "")
 	f.sign(f.chair, seenByChair, chairFile, signtest.Password, protocol.CodeSigningOutdated)
-	f.sign(f.chair, f.document(official.ChairSigner), keyFileChoice(t, signtest.NewExpired("Đỗ Khắc Tường", signtest.ECDSA())), signtest.Password, protocol.CodeCertificateExpired)
+	f.sign(
+		f.chair,
+		f.document(official.ChairSigner),
+		keyFileChoice(t, signtest.NewExpired("Đỗ Khắc Tường", signtest.ECDSA())),
+		signtest.Password,
+		protocol.CodeCertificateExpired,
+	)
 	f.sign(f.chair, f.document(official.ChairSigner), chairFile, signtest.Password, "")
 
 	mustFetch(f.secretary, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1}, f.meetingID, string(minutesToSign.Type)))
@@ -121,7 +135,11 @@ func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
 	f.sign(f.secretary, f.document(official.Seal), seal, signtest.PIN, "")
 	signtest.CheckWithPdfsig(t, f.latestFile(), 4)
 
-	for role, want := range map[official.SignerRole]signing.Choice{official.SecretarySigner: secretaryFile, official.ChairSigner: {}, official.Seal: seal} {
+	for role, want := range map[official.SignerRole]signing.Choice{
+		official.SecretarySigner: secretaryFile,
+		official.ChairSigner:     {},
+		official.Seal:            seal,
+	} {
 		if got := f.secretary.Signing.LastChoice(role); !reflect.DeepEqual(got, want) {
 			t.Errorf("the choice for %s is %q, want %q", role, got.Method, want.Method)
 		}
@@ -179,7 +197,10 @@ func TestSignAndSealWithSignService(t *testing.T) {
 		t.Errorf("the chair's request: %+v", r)
 	}
 	signAs(f.secretary, official.SecretarySigner, "Trần Thu Vân")
-	mustFetch(f.secretary, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1, Serial: 7}, f.meetingID, string(minutesToSign.Type)))
+	mustFetch(
+		f.secretary,
+		protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1, Serial: 7}, f.meetingID, string(minutesToSign.Type)),
+	)
 	r := signAs(f.secretary, official.Seal, "UBND xã")
 	if r.Function != "/SignIssued" || r.DocNumber != "07" || !strings.HasPrefix(r.IssuedDate, f.latest().Number.Date+"T") {
 		t.Errorf("the clerk's request: %+v", r)
@@ -197,7 +218,12 @@ func TestCancelStopsWaitingForSignService(t *testing.T) {
 	})
 	f.chair.Signing.SignServiceClient = signservice.Client{Origin: origin, RootCAs: roots}
 	result := make(chan error, 1)
-	cancel := f.chair.Signing.Sign(f.document(official.ChairSigner), signing.Choice{Method: signing.SignService}, "", func(err error) { result <- err })
+	cancel := f.chair.Signing.Sign(
+		f.document(official.ChairSigner),
+		signing.Choice{Method: signing.SignService},
+		"",
+		func(err error) { result <- err },
+	)
 	<-waiting
 	cancel()
 	if !errors.Is(<-result, context.Canceled) {

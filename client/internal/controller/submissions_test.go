@@ -23,7 +23,9 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 	secretary.mustSucceed(err)
 	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Đề án", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
-	secretary.mustSucceed(secretary.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate}}))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate},
+	}))
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RequestSubmission{Item: item, From: servertest.Delegate, Due: "2020-01-02"}))
 	unit.waitFor("what he is to do", func() bool {
 		v := unit.MeetingAdmin.SubmissionsDue()
@@ -53,10 +55,18 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		d, _ := secretary.Reader.Document(id, item, hash)
 		return d != nil
 	})
-	secretary.mustSucceed(secretary.Device.Submit(id, meeting.ReturnSubmission{Item: item, Submission: waits()[0].ID, Text: "Thiếu phụ lục"}))
+	secretary.mustSucceed(secretary.Device.Submit(id, meeting.ReturnSubmission{
+		Item:       item,
+		Submission: waits()[0].ID,
+		Text:       "Thiếu phụ lục",
+	}))
 	unit.waitFor("the word", func() bool {
 		v := unit.MeetingAdmin.SubmissionsDue()
-		return len(v) == 1 && len(v[0].Uploads) == 0 && len(v[0].Submissions) == 1 && v[0].Submissions[0].Text == "Thiếu phụ lục" && v[0].Awaited
+		return len(v) == 1 &&
+			len(v[0].Uploads) == 0 &&
+			len(v[0].Submissions) == 1 &&
+			v[0].Submissions[0].Text == "Thiếu phụ lục" &&
+			v[0].Awaited
 	})
 	for pages := 4; pages <= 5; pages++ { // the second submission becomes a new version
 		unit.MeetingAdmin.SubmitDocument(id, item, samplePDF("Đề án", pages))
@@ -64,7 +74,11 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		secretary.mustSucceed(secretary.MeetingAdmin.AcceptSubmission(id, item, waits()[0].ID, "Đề án chuyển đổi số", "Đề án"))
 		secretary.waitFor("approved", func() bool {
 			d := secretary.MeetingAdmin.MeetingEditorView(id).Items[0].Documents
-			return len(d) == 1 && d[0].PageCount == pages && d[0].Version == pages-3 && d[0].Title == "Đề án chuyển đổi số" && len(waits()) == 0
+			return len(d) == 1 &&
+				d[0].PageCount == pages &&
+				d[0].Version == pages-3 &&
+				d[0].Title == "Đề án chuyển đổi số" &&
+				len(waits()) == 0
 		})
 	}
 	unit.waitFor("all is well", func() bool {

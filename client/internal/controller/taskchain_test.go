@@ -48,8 +48,15 @@ func (c *taskScenario) assertEmail(email, want string) {
 func TestTaskLifecycle(t *testing.T) {
 	r := servertest.New(t)
 	r.AdvanceClock(time.Date(2040, 1, 30, 9, 0, 0, 0, workday.VietnamTimeZone).Sub(r.Now())) // a Monday
-	holidays := workday.HolidaySchedule{OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"}}
-	err := r.Services().Registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetDaysOff{Year: 2040, Notice: holidays})
+	holidays := workday.HolidaySchedule{
+		OfficialNotice: "Thông báo số 12/TB-BNV",
+		DatesOff:       []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"},
+	}
+	err := r.Services().Registry.Roster().Do(
+		context.Background(),
+		roster.Actor{IsOwner: true},
+		roster.SetDaysOff{Year: 2040, Notice: holidays},
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,8 +69,9 @@ func TestTaskLifecycle(t *testing.T) {
 
 	c.assertEmail(c.advanceClockToMorning(3)(servertest.Delegate), "còn 5 ngày làm việc")
 	c.assertEmail(c.advanceClockToMorning(7)(servertest.Delegate), "")
-	c.assertEmail(c.advanceClockToMorning(8)(servertest.Delegate), "còn 2 ngày làm việc") // the second-to-last working day before the holidays
-	c.assertEmail(c.advanceClockToMorning(15)(servertest.Delegate), "")                   // the deadline, which is a day off
+	// the second-to-last working day before the holidays
+	c.assertEmail(c.advanceClockToMorning(8)(servertest.Delegate), "còn 2 ngày làm việc")
+	c.assertEmail(c.advanceClockToMorning(15)(servertest.Delegate), "") // the deadline, which is a day off
 	c.assertEmail(c.advanceClockToMorning(17)(servertest.Delegate), "hôm nay là hạn cuối")
 	late := c.advanceClockToMorning(20)
 	c.assertEmail(late(servertest.Delegate), "đã quá hạn 1 ngày làm việc")
@@ -78,7 +86,10 @@ func TestTaskLifecycle(t *testing.T) {
 func (c *taskScenario) assignTasksFromConclusion() {
 	c.Helper()
 	m := openTestMeeting(c.secretary, 1)
-	c.secretary.mustSucceed(c.secretary.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất.\nGiao Lưu Thị Hoài Ngân hoàn thiện phương án trước ngày 08/02/2040.\nGiao Châu Bảo Toàn tham mưu văn bản."}))
+	c.secretary.mustSucceed(c.secretary.Device.Submit(m.id, meeting.RecordConclusion{
+		Item: m.item,
+		Text: "Thống nhất.\nGiao Lưu Thị Hoài Ngân hoàn thiện phương án trước ngày 08/02/2040.\nGiao Châu Bảo Toàn tham mưu văn bản.",
+	}))
 	all := c.secretary.Tasks.SuggestConclusionTasks(m.id, m.item)
 	if len(all) != 2 || all[0].Assignee != servertest.Delegate || all[0].DueDate != "2040-02-08" || all[0].Assigner != servertest.Chair {
 		c.Fatalf("the conclusion gives %+v", all)
@@ -107,12 +118,21 @@ func (c *taskScenario) acceptAndReport() {
 
 	c.assignee.Tasks.AttachToStep("report", samplePDF("Tiến độ", 2))
 	_, err := c.assignee.Tasks.SendStep("report", func(files []task.File) error {
-		return c.assignee.Device.SubmitTask(task.Report{Ref: task.Ref{Task: c.id}, Message: tasks.NewMessage("Đã họp với các sở", files...)})
+		return c.assignee.Device.SubmitTask(task.Report{
+			Ref:     task.Ref{Task: c.id},
+			Message: tasks.NewMessage("Đã họp với các sở", files...),
+		})
 	})
 	c.assignee.mustSucceed(err)
-	c.secretary.waitFor("it is reported, with the file", func() bool { all := c.secretary.Tasks.TaskHistory(c.id); return len(all) > 0 && len(all[0].Files) == 1 })
+	c.secretary.waitFor("it is reported, with the file", func() bool {
+		all := c.secretary.Tasks.TaskHistory(c.id)
+		return len(all) > 0 && len(all[0].Files) == 1
+	})
 	c.assignee.mustSucceed(c.assignee.Tasks.SetTaskDeadline(c.id, "2040-02-15", "Chờ số liệu của các xã"))
-	c.secretary.waitFor("it is wished", func() bool { row, _ := c.secretary.Tasks.Task(c.id); return row.Extension.Due == "2040-02-15" })
+	c.secretary.waitFor("it is wished", func() bool {
+		row, _ := c.secretary.Tasks.Task(c.id)
+		return row.Extension.Due == "2040-02-15"
+	})
 	c.secretary.mustSucceed(c.secretary.Tasks.SetTaskDeadline(c.id, "2040-02-15", ""))
 	c.assignee.waitFor("it is granted", func() bool {
 		row, _ := c.assignee.Tasks.Task(c.id)
@@ -124,12 +144,21 @@ func (c *taskScenario) acceptAndReport() {
 func (c *taskScenario) submitAndConfirm() {
 	c.Helper()
 	c.room.DropConnections() // reconnect, so that the device learns the server time
-	c.assignee.waitFor("late", func() bool { row, _ := c.assignee.Tasks.Task(c.id); return row.Overdue && row.DaysFromDeadline == 3 })
+	c.assignee.waitFor("late", func() bool {
+		row, _ := c.assignee.Tasks.Task(c.id)
+		return row.Overdue && row.DaysFromDeadline == 3
+	})
 	c.assignee.mustSucceed(c.assignee.Tasks.SubmitTaskResult(c.id, "Đã trình phương án"))
-	c.secretary.waitFor("it was handed in", func() bool { row, _ := c.secretary.Tasks.Task(c.id); return row.State == task.Submitted })
+	c.secretary.waitFor("it was handed in", func() bool {
+		row, _ := c.secretary.Tasks.Task(c.id)
+		return row.State == task.Submitted
+	})
 	row, _ := c.secretary.Tasks.Task(c.id)
 	c.secretary.mustSucceed(c.secretary.Tasks.ConfirmTaskComplete(row))
-	c.assignee.waitFor("confirmed", func() bool { row, _ := c.assignee.Tasks.Task(c.id); return row.State == task.Confirmed })
+	c.assignee.waitFor("confirmed", func() bool {
+		row, _ := c.assignee.Tasks.Task(c.id)
+		return row.State == task.Confirmed
+	})
 }
 
 // reviewAtNextMeeting reviews the finished task at the next meeting, together with the tasks that are still open.
@@ -145,11 +174,22 @@ func (c *taskScenario) reviewAtNextMeeting() {
 		c.secretary.mustSucceed(<-said)
 		c.secretary.waitFor("the list is there", func() bool {
 			v := c.secretary.MeetingAdmin.MeetingEditorView(next)
-			return len(v.Items) == 2 && v.Items[0].Title == task.TaskReviewItemTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
+			return len(v.Items) == 2 &&
+				v.Items[0].Title == task.TaskReviewItemTitle &&
+				len(v.Items[0].Documents) == 1 &&
+				len(v.Uploads) == 0 &&
+				v.Status.PendingCommands == 0
 		})
 	}
 	text := servertest.DOCXText(c, mustFetch(c.secretary, protocol.ExportTasks.At().Query("format", "docx").Flag("review", true)).Data)
-	for _, want := range []string{"có 1 việc chưa kết thúc", "tham mưu văn bản", "Chưa tiếp nhận", "hoàn thiện phương án", "15/02/2040", "Đã hoàn thành"} {
+	for _, want := range []string{
+		"có 1 việc chưa kết thúc",
+		"tham mưu văn bản",
+		"Chưa tiếp nhận",
+		"hoàn thiện phương án",
+		"15/02/2040",
+		"Đã hoàn thành",
+	} {
 		if !strings.Contains(text, want) {
 			c.Errorf("the list lacks %q:\n%s", want, text)
 		}

@@ -49,7 +49,10 @@ func TestTaskCommandsWorkOffline(t *testing.T) {
 		t.Errorf("the steps are %+v", row.Steps)
 	}
 	secretary.mustSucceed(secretary.Tasks.ConfirmTaskComplete(row))
-	d.waitFor("confirmed", func() bool { row, _ := d.Tasks.Task(id); return row.State == task.Confirmed && !row.HasUnsentCommand })
+	d.waitFor("confirmed", func() bool {
+		row, _ := d.Tasks.Task(id)
+		return row.State == task.Confirmed && !row.HasUnsentCommand
+	})
 	if len(d.noticeCodes)+len(secretary.noticeCodes) != 0 {
 		t.Errorf("told: %v, %v", d.noticeCodes, secretary.noticeCodes)
 	}

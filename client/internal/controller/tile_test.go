@@ -30,7 +30,10 @@ func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *tes
 		return s.TotalDocuments == 1 && s.CachedDocuments == 1
 	})
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1))
-	d.waitFor("the document", func() bool { doc, _ = d.Reader.Document(m.id, m.item, m.documentHash); return doc != nil })
+	d.waitFor("the document", func() bool {
+		doc, _ = d.Reader.Document(m.id, m.item, m.documentHash)
+		return doc != nil
+	})
 	return r, d, doc
 }
 

@@ -42,7 +42,10 @@ func openOnNewDevice(b *testing.B, address string, m testMeeting) *testDevice {
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("the meeting", func() bool { return d.Agenda.Meeting(m.id).CurrentItem == m.item })
 	d.waitFor("opened", func() bool { return d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
-	d.waitFor("the document", func() bool { doc, _ := d.Reader.Document(m.id, m.item, m.documentHash); return doc != nil })
+	d.waitFor("the document", func() bool {
+		doc, _ := d.Reader.Document(m.id, m.item, m.documentHash)
+		return doc != nil
+	})
 	return d
 }
 
@@ -57,7 +60,10 @@ func BenchmarkTapToPage(b *testing.B) {
 	m := openTestMeetingWith(secretary, samplePDF(servertest.TitlePrefixLargeImages+"Báo cáo", pages))
 	// Warm the server's render cache first.
 	secretary.waitFor("opened", func() bool { return secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
-	secretary.waitFor("the document", func() bool { doc, _ := secretary.Reader.Document(m.id, m.item, m.documentHash); return doc != nil })
+	secretary.waitFor("the document", func() bool {
+		doc, _ := secretary.Reader.Document(m.id, m.item, m.documentHash)
+		return doc != nil
+	})
 	doc, _ := secretary.Reader.Document(m.id, m.item, m.documentHash)
 	for page := 1; page <= pages; page++ {
 		if _, err := doc.PageImage(context.Background(), page, 1600); err != nil {

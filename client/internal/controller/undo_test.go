@@ -29,7 +29,9 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	other.mustSucceed(other.Device.Submit(m.id, meeting.RequestFloor{Item: other.currentItem(m.id), Type: floor.NewPoint}))
 	secretary.waitFor("one waits", func() bool { return secretary.Speakers.Floor(m.id).QueueLength == 1 })
 	reporter := meeting.PersonID(servertest.Guest) // a guest who is present and presenting
-	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetParticipant{Participant: meeting.Participant{Person: reporter, Roles: []meeting.Role{meeting.Guest}}}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: reporter, Roles: []meeting.Role{meeting.Guest}},
+	}))
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{ID: m.item, Audience: []meeting.PersonID{reporter}}))
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetGuestPresence{Item: m.item, As: attendance.Present}))
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.GivePresenter{Item: secretary.currentItem(m.id), To: reporter}))
@@ -47,7 +49,10 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	secretary.mustSucceed(secretary.Chair.ReturnToItem(m.id))
 	waits := func(d *testDevice) func() bool {
 		return func() bool {
-			return d.Agenda.Meeting(m.id).CurrentItem == m.item && slices.ContainsFunc(d.Speakers.Floor(m.id).Queue, func(w speakers.WaitingSpeaker) bool { return w.ID == servertest.Delegate })
+			return d.Agenda.Meeting(m.id).CurrentItem == m.item &&
+				slices.ContainsFunc(d.Speakers.Floor(m.id).Queue, func(w speakers.WaitingSpeaker) bool {
+					return w.ID == servertest.Delegate
+				})
 		}
 	}
 	secretary.waitFor("back, with who waited", waits(secretary))

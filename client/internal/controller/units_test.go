@@ -33,18 +33,27 @@ func TestWorkbookMovesUnitsToAnotherRoom(t *testing.T) {
 	target := startDevice(t, t.TempDir())
 	source.signIn(servertest.New(t), servertest.Secretary, false)
 	target.signIn(servertest.New(t), servertest.Secretary, false)
-	source.mustSucceed(source.changeOrg(org.Change{Units: []org.Unit{{ID: "a", Name: "Xã"}, {ID: "b", Parent: "a", Name: "Phòng"}}, Positions: []org.Position{{Person: servertest.Chair, Unit: "a"}}}))
+	source.mustSucceed(source.changeOrg(org.Change{
+		Units:     []org.Unit{{ID: "a", Name: "Xã"}, {ID: "b", Parent: "a", Name: "Phòng"}},
+		Positions: []org.Position{{Person: servertest.Chair, Unit: "a"}},
+	}))
 	if err := source.changeOrg(org.Change{Units: []org.Unit{{ID: "a", Parent: "b", Name: "Xã"}}}); device.ErrorCode(err) != "unit_cycle" {
 		t.Errorf("a cycle: %v", err)
 	}
-	add := protocol.CreatePersonRequest{PIN: servertest.PIN, Positions: []org.Position{{Unit: "a"}, {Unit: "b", Period: org.Period{From: "2020-02-29"}}}}
+	add := protocol.CreatePersonRequest{
+		PIN:       servertest.PIN,
+		Positions: []org.Position{{Unit: "a"}, {Unit: "b", Period: org.Period{From: "2020-02-29"}}},
+	}
 	add.Person.Name = "Vũ Thị Chi"
 	source.mustSucceed(await(func(done func(error)) { source.RoomAdmin.CreatePerson(add, done) }))
 	workbook := mustFetch(source, protocol.ExportOrg.At()).Data
 	file := desk.File{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(workbook)), nil }}
 	preview := func() (out protocol.ImportPreview) {
 		target.mustSucceed(await(func(done func(error)) {
-			target.RoomAdmin.PreviewImport(file, func(p protocol.ImportPreview, err error) { out = p; done(err) })
+			target.RoomAdmin.PreviewImport(file, func(p protocol.ImportPreview, err error) {
+				out = p
+				done(err)
+			})
 		}))
 		return out
 	}
@@ -69,13 +78,17 @@ func TestMeetingFollowsTheMembershipOfItsBody(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(servertest.New(t), servertest.Secretary, false)
 	d.mustSucceed(d.changeOrg(org.Change{Bodies: []org.Body{{ID: "b", Name: "Ủy ban", Members: []org.Membership{
-		{Person: servertest.Chair, Role: org.Chairman, Period: org.Period{Until: "2030-12-31"}}, {Person: servertest.Delegate, Role: org.Chairman, Period: org.Period{From: "2031-01-01"}}}}}}))
+		{Person: servertest.Chair, Role: org.Chairman, Period: org.Period{Until: "2030-12-31"}},
+		{Person: servertest.Delegate, Role: org.Chairman, Period: org.Period{From: "2031-01-01"}},
+	}}}}))
 	d.waitFor("the body", func() bool { return len(d.RoomAdmin.Org().Room.Org.Bodies) == 1 })
 	expect := func(id string, chairman meeting.PersonID, participants int) {
 		t.Helper()
 		d.waitFor("the chairman "+string(chairman), func() bool {
 			s := d.Device.SessionView().Meetings[id]
-			return s.People[chairman].Chairman && len(s.People) == participants && len(d.MeetingAdmin.MeetingEditorView(id).MemberUpdates) == 0
+			return s.People[chairman].Chairman &&
+				len(s.People) == participants &&
+				len(d.MeetingAdmin.MeetingEditorView(id).MemberUpdates) == 0
 		})
 	}
 	before := desk.MeetingForm{Title: "Phiên họp", Body: "b", Starts: time.Date(2030, 12, 31, 16, 0, 0, 0, time.UTC)}

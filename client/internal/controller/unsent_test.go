@@ -59,7 +59,10 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				other.waitFor("sent", func() bool { return other.Votes.CountUnsent() == (votes.UnsentCounts{}) })
 				h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.ConnLive })
 				if mode == poll.Secret {
-					other.waitFor("counted", func() bool { b, ok := other.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotCounted })
+					other.waitFor("counted", func() bool {
+						b, ok := other.Votes.Ballot(h.voteRef)
+						return ok && b.BallotState == votes.BallotCounted
+					})
 				}
 				h.closeAndAnnounceVote()
 				if r := h.waitForResult(other); r.BallotCount != 1 || r.OptionResults[1].VoteCount != 1 {
@@ -90,7 +93,10 @@ func TestTwoTabsShareOneSecretBallot(t *testing.T) {
 		return other.Device.Stage() == device.StageSignedIn && other.Device.SessionView().ConnState == session.ConnLive
 	})
 	h.openVote()
-	other.waitFor("the vote is open", func() bool { b, ok := other.Votes.Ballot(h.voteRef); return ok && b.MayVote })
+	other.waitFor("the vote is open", func() bool {
+		b, ok := other.Votes.Ballot(h.voteRef)
+		return ok && b.MayVote
+	})
 	h.room.Stop()
 	for _, d := range []*testDevice{h.member, other} {
 		d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.ConnOffline })

@@ -39,7 +39,9 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	for _, d := range []*testDevice{tablet, phone} {
 		d.signIn(r, servertest.Delegate, false)
 		d.waitFor("a meeting never looked at", func() bool {
-			return findUpcomingMeetingRow(d, id).Unseen && len(d.Agenda.Meeting(id).Items) == 1 && len(d.Agenda.Meeting(id).Items[0].Documents) == 1
+			return findUpcomingMeetingRow(d, id).Unseen &&
+				len(d.Agenda.Meeting(id).Items) == 1 &&
+				len(d.Agenda.Meeting(id).Items[0].Documents) == 1
 		})
 		if v := d.Agenda.Updates(); len(v) > 0 {
 			t.Errorf("updates for a meeting that was never viewed: %v", kindsOfUpdates(v))
@@ -77,7 +79,11 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	tablet.mustSucceed(tablet.Reader.OpenDocument(id, item, doc, 0, 5))
 	tablet.Reader.LeaveReader(id)
 	phone.waitFor("opened", func() bool {
-		return slices.Equal(kindsOfUpdates(phone.Agenda.Updates()), []agenda.UpdateKind{agenda.UpdateKindSchedule, agenda.UpdateKindDocument, agenda.UpdateKindItem})
+		return slices.Equal(kindsOfUpdates(phone.Agenda.Updates()), []agenda.UpdateKind{
+			agenda.UpdateKindSchedule,
+			agenda.UpdateKindDocument,
+			agenda.UpdateKindItem,
+		})
 	})
 	phone.Agenda.MarkMeetingSeen(id)
 	left := phone.Agenda.Updates()
@@ -113,7 +119,11 @@ func TestReadingListPriority(t *testing.T) {
 	for _, id := range []string{far, near} {
 		vote, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
 		secretary.mustSucceed(err)
-		own, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
+		own, err := secretary.MeetingAdmin.AddItem(
+			id,
+			desk.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate},
+			"",
+		)
 		secretary.mustSucceed(err)
 		secretary.MeetingAdmin.AttachFile(id, secretary.MeetingAdmin.MeetingEditorView(id).Items[0].ID, samplePDF("Không phải của tôi", 2))
 		secretary.MeetingAdmin.AttachFile(id, vote, samplePDF("Dự thảo", 6))

@@ -17,22 +17,51 @@ import (
 func TestVoteSettingsRoundTrip(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	for name, c := range map[string]votes.VoteSettings{
-		"opinion": {AnswerSetName: poll.AnswerSetOpinion, Electors: meeting.Everybody, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true},
+		"opinion": {
+			AnswerSetName:       poll.AnswerSetOpinion,
+			Electors:            meeting.Everybody,
+			AllowChanges:        true,
+			AllowRemarks:        true,
+			WaitForDisconnected: true,
+		},
 		"council": {AnswerSetName: poll.AnswerSetCouncil, Electors: meeting.Members, AllowLateVoters: true, AutoClose: true},
-		"named":   {AnswerSetName: poll.AnswerSetLaw, Electors: meeting.NamedElectors, NamedVoters: []meeting.PersonID{servertest.Delegate}},
+		"named": {
+			AnswerSetName: poll.AnswerSetLaw,
+			Electors:      meeting.NamedElectors,
+			NamedVoters:   []meeting.PersonID{servertest.Delegate},
+		},
 	} {
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
-		f := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownAfterResult, TimeLimitSeconds: 90, Document: h.doc, Page: 1, Settings: &c}
+		f := votes.VoteForm{
+			Question:         "Thông qua?",
+			Template:         meeting.TemplateResolution,
+			Mode:             poll.NamesShownAfterResult,
+			TimeLimitSeconds: 90,
+			Document:         h.doc,
+			Page:             1,
+			Settings:         &c,
+		}
 		h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, at.Vote, f))
 		got, ok := h.secretary.Votes.VoteForm(at)
-		if !ok || got.Settings == nil || !reflect.DeepEqual(*got.Settings, c) || got.Document != h.doc || got.Page != 1 || got.TimeLimitSeconds != 90 {
+		if !ok ||
+			got.Settings == nil ||
+			!reflect.DeepEqual(*got.Settings, c) ||
+			got.Document != h.doc ||
+			got.Page != 1 ||
+			got.TimeLimitSeconds != 90 {
 			t.Errorf("%s came back as %+v with %+v", name, got, got.Settings)
 		}
 	}
 	for _, template := range votes.Templates() {
 		for _, mode := range []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret} {
 			f := votes.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
-			c := votes.VoteSettings{AnswerSetName: poll.AnswerSetOpinion, Electors: meeting.Members, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true}
+			c := votes.VoteSettings{
+				AnswerSetName:       poll.AnswerSetOpinion,
+				Electors:            meeting.Members,
+				AllowChanges:        true,
+				AllowRemarks:        true,
+				WaitForDisconnected: true,
+			}
 			f.Settings = &c
 			err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f)
 			if (err != nil) != (template.IsWrittenOpinion() && mode == poll.Secret) {
@@ -40,7 +69,12 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 			}
 		}
 	}
-	f := votes.VoteForm{Question: "?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Settings: &votes.VoteSettings{Electors: meeting.NamedElectors}}
+	f := votes.VoteForm{
+		Question: "?",
+		Template: meeting.TemplateResolution,
+		Mode:     poll.NamesShownLive,
+		Settings: &votes.VoteSettings{Electors: meeting.NamedElectors},
+	}
 	if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); err == nil {
 		t.Error("a vote without voters was accepted")
 	}
@@ -58,7 +92,9 @@ func TestOnlyAudienceOfAgendaItemMayVote(t *testing.T) {
 	if n := e.CountAllowedBy(votes.VoteSettings{Electors: meeting.Members}); n != 2 {
 		t.Errorf("%d members", n)
 	}
-	h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair}}))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair},
+	}))
 	e = h.secretary.Votes.EligibleVoters(h.id, h.item)
 	if has(servertest.Delegate) || len(e.StandIns) != 1 || e.StandIns[0].StandsInFor == "" {
 		t.Errorf("with a stand-in: %+v", e)
@@ -71,8 +107,19 @@ func TestOnlyAudienceOfAgendaItemMayVote(t *testing.T) {
 // When a vote has an explicit list of voters, only these voters are asked to vote. The vote closes after the last of
 // them has voted, and ballots cannot be changed.
 func TestNamedElectorsAndAutoClose(t *testing.T) {
-	choices := votes.VoteSettings{AnswerSetName: poll.AnswerSetCouncil, Electors: meeting.NamedElectors, NamedVoters: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Document: "", Settings: &choices})
+	choices := votes.VoteSettings{
+		AnswerSetName: poll.AnswerSetCouncil,
+		Electors:      meeting.NamedElectors,
+		NamedVoters:   []meeting.PersonID{servertest.Delegate},
+		AutoClose:     true,
+	}
+	h := newVoteFixture(t, votes.VoteForm{
+		Question: "Thông qua?",
+		Template: meeting.TemplateResolution,
+		Mode:     poll.NamesShownLive,
+		Document: "",
+		Settings: &choices,
+	})
 	h.secretary.waitFor("he is there", func() bool {
 		h.secretary.Votes.RefreshVoteStatus(h.voteRef)
 		r := h.currentVoteRow()
@@ -103,7 +150,13 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 // version is uploaded. That is possible only after the announcement.
 func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
-	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Document: h.doc, Page: 1}))
+	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{
+		Question: "Thông qua?",
+		Template: meeting.TemplateResolution,
+		Mode:     poll.NamesShownLive,
+		Document: h.doc,
+		Page:     1,
+	}))
 	h.openVote()
 	h.castBallot(h.member, 0)
 	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, samplePDF("Bản mới", 1))
@@ -118,7 +171,12 @@ func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
 	for _, d := range []*testDevice{h.member, h.chair} {
 		d.waitFor("the newer version", func() bool { return newest(d) == 2 })
 		b, _ := d.Votes.Ballot(h.voteRef)
-		if b.SubjectPage.Item != h.item || b.SubjectPage.Place.Document != h.doc || b.SubjectPage.Place.Page != 1 || b.SubjectPage.Place.Version != 1 || b.SubjectTitle == "" || !b.SubjectOutdated {
+		if b.SubjectPage.Item != h.item ||
+			b.SubjectPage.Place.Document != h.doc ||
+			b.SubjectPage.Place.Page != 1 ||
+			b.SubjectPage.Place.Version != 1 ||
+			b.SubjectTitle == "" ||
+			!b.SubjectOutdated {
 			t.Errorf("about %+v %q", b.SubjectPage, b.SubjectTitle)
 		}
 	}

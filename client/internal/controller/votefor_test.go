@@ -22,7 +22,10 @@ func TestCastBallotOnBehalfOfVoter(t *testing.T) {
 	}
 	h.secretary.waitFor("the vote is open", func() bool { return h.currentVoteRow().CanVoteOnBehalf })
 	h.secretary.mustSucceed(h.secretary.Votes.CastBallotFor(h.voteRef, servertest.Delegate, agree))
-	h.member.waitFor("his ballot", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return !b.MayVote })
+	h.member.waitFor("his ballot", func() bool {
+		b, _ := h.member.Votes.Ballot(h.voteRef)
+		return !b.MayVote
+	})
 	h.secretary.mustSucceed(h.secretary.Votes.CastBallotFor(h.voteRef, servertest.Delegate, poll.Ballot{Marks: []int{1}}))
 	h.secretary.waitFor("the corrected entry", func() bool {
 		row := h.currentVoteRow()

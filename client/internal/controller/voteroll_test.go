@@ -58,7 +58,13 @@ func TestVoteRowReportsAnAbsentTellerAndARecusal(t *testing.T) {
 func TestCandidateIsNotOfferedAsTeller(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	all := h.secretary.Votes.PossibleTellers(h.voteRef)
-	election := votes.VoteForm{Question: "Bầu", Template: meeting.TemplateElection, Mode: poll.Secret, Seats: 1, Options: []string{all[0].Name, "Vũ Hà"}}
+	election := votes.VoteForm{
+		Question: "Bầu",
+		Template: meeting.TemplateElection,
+		Mode:     poll.Secret,
+		Seats:    1,
+		Options:  []string{all[0].Name, "Vũ Hà"},
+	}
 	h.voteRef.Vote = "election"
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, h.voteRef.Vote, election))
 	if got := h.secretary.Votes.PossibleTellers(h.voteRef); !slices.Equal(got, all[1:]) {

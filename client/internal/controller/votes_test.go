@@ -110,17 +110,26 @@ func (fx *voteFixture) castBallot(d *testDevice, option int) {
 // closeAndAnnounceVote closes the vote, waits for the result and announces it.
 func (fx *voteFixture) closeAndAnnounceVote() {
 	fx.t.Helper()
-	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.CloseVote{Item: fx.voteRef.Item, Vote: fx.voteRef.Vote}))
+	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.CloseVote{
+		Item: fx.voteRef.Item,
+		Vote: fx.voteRef.Vote,
+	}))
 	fx.secretary.waitFor("the result, first of all on the chair's side", func() bool { return fx.currentVoteRow().Result != nil })
 	if fx.currentVoteRow().ResultIsPublic {
 		fx.t.Error("the result is public before it was announced")
 	}
-	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.AnnounceVote{Item: fx.voteRef.Item, Vote: fx.voteRef.Vote}))
+	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.AnnounceVote{
+		Item: fx.voteRef.Item,
+		Vote: fx.voteRef.Vote,
+	}))
 }
 
 func (fx *voteFixture) waitForResult(d *testDevice) votes.VoteResult {
 	fx.t.Helper()
-	d.waitFor("the result", func() bool { b, ok := d.Votes.Ballot(fx.voteRef); return ok && b.Result != nil })
+	d.waitFor("the result", func() bool {
+		b, ok := d.Votes.Ballot(fx.voteRef)
+		return ok && b.Result != nil
+	})
 	b, _ := d.Votes.Ballot(fx.voteRef)
 	return *b.Result
 }
@@ -145,7 +154,13 @@ func translationKeyOfPhrase(p poll.Phrase) string {
 }
 
 func TestNamedVote(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Document: "", TimeLimitSeconds: 0})
+	h := newVoteFixture(t, votes.VoteForm{
+		Question:         "Thông qua?",
+		Template:         meeting.TemplateResolution,
+		Mode:             poll.NamesShownLive,
+		Document:         "",
+		TimeLimitSeconds: 0,
+	})
 	h.openVote()
 	h.castBallot(h.member, 1)
 	h.secretary.waitFor("turnout", func() bool {
@@ -153,7 +168,10 @@ func TestNamedVote(t *testing.T) {
 		return r.VotedCount == 1 && len(r.NotYetVoted) == 1 && r.NotYetVoted[0].ID == servertest.Chair
 	})
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.RemindVoters{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
-	h.chair.waitFor("reminded", func() bool { b, _ := h.chair.Votes.Ballot(h.voteRef); return b.ReminderCount == 1 })
+	h.chair.waitFor("reminded", func() bool {
+		b, _ := h.chair.Votes.Ballot(h.voteRef)
+		return b.ReminderCount == 1
+	})
 	b, _ := h.member.Votes.Ballot(h.voteRef)
 	if !b.MayChangeBallot || b.MayVote || b.OwnBallot == nil || b.OwnBallot.Marks[0] != 1 || b.CountedAt.IsZero() {
 		t.Errorf("the voter sees %+v", b)
@@ -166,7 +184,10 @@ func TestNamedVote(t *testing.T) {
 	h.castBallot(h.chair, 0)
 	h.closeAndAnnounceVote()
 	r := h.waitForResult(h.member)
-	if r.Verdict != poll.Passed || r.OptionResults[0].VoteCount != 2 || len(r.NamedBallots) != 2 || translationKeyOfPhrase(r.Sentence) != "vote.result.passed" {
+	if r.Verdict != poll.Passed ||
+		r.OptionResults[0].VoteCount != 2 ||
+		len(r.NamedBallots) != 2 ||
+		translationKeyOfPhrase(r.Sentence) != "vote.result.passed" {
 		t.Errorf("result %+v", r)
 	}
 	if len(h.member.Votes.ActiveBallots()) != 0 {
@@ -202,11 +223,18 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 	h.castBallot(h.chair, 0)
 	h.closeAndAnnounceVote()
 	r := h.waitForResult(h.member)
-	if r.BallotCount != 2 || len(r.NamedBallots) != 0 || r.Reason != poll.TiedSecret || !r.CanRepeatAsNonSecret || r.BallotListDigest == "" {
+	if r.BallotCount != 2 ||
+		len(r.NamedBallots) != 0 ||
+		r.Reason != poll.TiedSecret ||
+		!r.CanRepeatAsNonSecret ||
+		r.BallotListDigest == "" {
 		t.Errorf("result %+v", r)
 	}
 	for _, d := range []*testDevice{h.member, h.chair} {
-		d.waitFor("found in the list", func() bool { b, _ := d.Votes.Ballot(h.voteRef); return b.BallotListCheck == votes.BallotFoundInList })
+		d.waitFor("found in the list", func() bool {
+			b, _ := d.Votes.Ballot(h.voteRef)
+			return b.BallotListCheck == votes.BallotFoundInList
+		})
 		if b, _ := d.Votes.Ballot(h.voteRef); b.OwnBallot != nil || b.BallotState != votes.BallotCounted {
 			t.Errorf("the choice is still on the device: %+v", b)
 		}
@@ -250,7 +278,10 @@ func TestWifiLostWhileVoting(t *testing.T) {
 				t.Errorf("the list of votes counts a ballot that was not sent: %+v", row)
 			}
 			h.room.Start()
-			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.BallotState == votes.BallotCounted })
+			h.member.waitFor("it goes out by itself", func() bool {
+				b, _ := h.member.Votes.Ballot(h.voteRef)
+				return b.BallotState == votes.BallotCounted
+			})
 			h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 })
 		})
 	}
@@ -270,7 +301,10 @@ func TestLateBallotIsNotCounted(t *testing.T) {
 			h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.ConnLive })
 			h.closeAndAnnounceVote()
 			back := startVoter(t, h.memberCacheDir, 0)
-			back.waitFor("too late", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotLate })
+			back.waitFor("too late", func() bool {
+				b, ok := back.Votes.Ballot(h.voteRef)
+				return ok && b.BallotState == votes.BallotLate
+			})
 			back.waitFor("the notice", func() bool { return back.gotNotice(votes.CodeBallotLate) })
 			if r := h.currentVoteRow().Result; r == nil || r.BallotCount != 0 {
 				t.Errorf("the ballot was counted anyway: %+v", r)
@@ -294,13 +328,19 @@ func TestRestartBetweenGettingCredentialAndCastingBallot(t *testing.T) {
 	h.room.Stop()
 	h.room.Start()
 	back := startVoter(t, h.memberCacheDir, 0)
-	back.waitFor("counted", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotCounted })
+	back.waitFor("counted", func() bool {
+		b, ok := back.Votes.Ballot(h.voteRef)
+		return ok && b.BallotState == votes.BallotCounted
+	})
 	h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.ConnLive })
 	h.closeAndAnnounceVote()
 	if r := h.waitForResult(back); r.BallotCount != 1 || r.OptionResults[1].VoteCount != 1 {
 		t.Errorf("result %+v", r)
 	}
-	back.waitFor("found", func() bool { b, _ := back.Votes.Ballot(h.voteRef); return b.BallotListCheck == votes.BallotFoundInList })
+	back.waitFor("found", func() bool {
+		b, _ := back.Votes.Ballot(h.voteRef)
+		return b.BallotListCheck == votes.BallotFoundInList
+	})
 }
 
 // A user signed in on two devices gets only one secret ballot.
@@ -320,7 +360,12 @@ func TestTwoDevicesShareOneSecretBallot(t *testing.T) {
 }
 
 func TestChairPerformsEachVoteStep(t *testing.T) {
-	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, TimeLimitSeconds: 300})
+	h := newVoteFixture(t, votes.VoteForm{
+		Question:         "Thông qua?",
+		Template:         meeting.TemplateResolution,
+		Mode:             poll.NamesShownLive,
+		TimeLimitSeconds: 300,
+	})
 	step := func(want chair.StepKind) {
 		t.Helper()
 		h.secretary.waitFor(string(want), func() bool {
@@ -347,7 +392,10 @@ func TestChairPerformsEachVoteStep(t *testing.T) {
 	step(chair.StepCloseVote)
 	h.secretary.waitFor("counted", func() bool { return h.currentVoteRow().State == meeting.Tallied })
 	step(chair.StepAnnounceResult)
-	h.chair.waitFor("on the big screen", func() bool { v := h.chair.Chair.Projector().Vote; return v != nil && v.Result != nil })
+	h.chair.waitFor("on the big screen", func() bool {
+		v := h.chair.Chair.Projector().Vote
+		return v != nil && v.Result != nil
+	})
 	h.secretary.waitFor("the step after the vote", func() bool {
 		next := h.secretary.Chair.ConsoleView(h.id).NextStep.Kind
 		return next == chair.StepEndLastItem || next == chair.StepCloseMeeting
@@ -362,7 +410,11 @@ func TestCancelledVote(t *testing.T) {
 	if device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without reason: %q", err)
 	}
-	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CancelVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Reason: "Nhầm nội dung"}))
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CancelVote{
+		Item:   h.voteRef.Item,
+		Vote:   h.voteRef.Vote,
+		Reason: "Nhầm nội dung",
+	}))
 	h.member.waitFor("cancelled", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
 		return b.State == meeting.Cancelled && b.CancelReason == "Nhầm nội dung"
@@ -377,17 +429,33 @@ func TestInvalidVoteFormsAreRejected(t *testing.T) {
 		"no template": {Question: "?", Template: "own", Mode: poll.NamesShownLive},
 		"no options":  {Question: "?", Template: meeting.TemplateElection, Mode: poll.Secret},
 		"seats":       {Question: "?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B"}, Seats: 3},
-		"long":        {Question: strings.Repeat("a", meeting.MaxQuestion+1), Template: meeting.TemplateResolution, Mode: poll.NamesShownLive},
-		"mode":        {Question: "?", Template: meeting.TemplateResolution},
+		"long": {
+			Question: strings.Repeat("a", meeting.MaxQuestion+1),
+			Template: meeting.TemplateResolution,
+			Mode:     poll.NamesShownLive,
+		},
+		"mode": {Question: "?", Template: meeting.TemplateResolution},
 	} {
 		if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); err == nil {
 			t.Errorf("%s: accepted", name)
 		}
 	}
-	f := votes.VoteForm{Question: "Bầu?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B", "C"}, Seats: 2, TimeLimitSeconds: 60}
+	f := votes.VoteForm{
+		Question:         "Bầu?",
+		Template:         meeting.TemplateElection,
+		Mode:             poll.Secret,
+		Options:          []string{"A", "B", "C"},
+		Seats:            2,
+		TimeLimitSeconds: 60,
+	}
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v2", f))
 	got, ok := h.secretary.Votes.VoteForm(agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v2"})
-	if !ok || got.Template != f.Template || got.Seats != 2 || strings.Join(got.Options, "") != "ABC" || got.TimeLimitSeconds != 60 || got.Mode != poll.Secret {
+	if !ok ||
+		got.Template != f.Template ||
+		got.Seats != 2 ||
+		strings.Join(got.Options, "") != "ABC" ||
+		got.TimeLimitSeconds != 60 ||
+		got.Mode != poll.Secret {
 		t.Errorf("the reloaded form is %+v", got)
 	}
 }
@@ -451,7 +519,10 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	h.secretary.mustSucceed(h.secretary.Device.CurrentLogin().Session.Submit(h.id, meeting.CloseVote{Item: h.item, Vote: h.voteRef.Vote}))
 	waits(meeting.AcceptingBallots)
 	h.room.Start()
-	h.secretary.waitFor("counted", func() bool { r := h.currentVoteRow(); return r.Result != nil && !r.HasPendingCommand })
+	h.secretary.waitFor("counted", func() bool {
+		r := h.currentVoteRow()
+		return r.Result != nil && !r.HasPendingCommand
+	})
 	away()
 	h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.ConsoleView(h.id).NextStep))
 	waits(meeting.Tallied)

@@ -35,7 +35,9 @@ func (d *sessionScenario) verifyAgainstExpectedRecord() {
 		d.compareGuests(id, s)
 	}
 	for _, own := range d.devices {
-		own.waitFor("the same on every device", func() bool { return own.Device.SessionView().Meetings[d.meetingID].Phase == meeting.Closed })
+		own.waitFor("the same on every device", func() bool {
+			return own.Device.SessionView().Meetings[d.meetingID].Phase == meeting.Closed
+		})
 	}
 }
 

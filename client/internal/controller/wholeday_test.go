@@ -103,16 +103,28 @@ func (d *sessionScenario) mustSucceed(err error) {
 // votes.
 func newSessionScenario(t *testing.T) *sessionScenario {
 	t.Helper()
-	d := &sessionScenario{t: t, room: servertest.New(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, expectedRecord: expectedSessionRecord{
-		attendance: map[meeting.PersonID][]attendance.Presence{}, speeches: map[meeting.ItemID][]speech{},
-		answeredQuestionCountByItem: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*expectedVoteCounts{},
-		guestPresenceByItem: map[meeting.ItemID][]attendance.Presence{}, speakersOfNotesByItem: map[meeting.ItemID][]meeting.PersonID{},
-	}}
+	d := &sessionScenario{
+		t:         t,
+		room:      servertest.New(t),
+		secretary: startDevice(t, t.TempDir()),
+		devices:   map[meeting.PersonID]*testDevice{},
+		expectedRecord: expectedSessionRecord{
+			attendance:                  map[meeting.PersonID][]attendance.Presence{},
+			speeches:                    map[meeting.ItemID][]speech{},
+			answeredQuestionCountByItem: map[meeting.ItemID]int{},
+			votes:                       map[meeting.VoteID]*expectedVoteCounts{},
+			guestPresenceByItem:         map[meeting.ItemID][]attendance.Presence{},
+			speakersOfNotesByItem:       map[meeting.ItemID][]meeting.PersonID{},
+		},
+	}
 	d.addPeople()
 	d.secretary.signIn(d.room, servertest.Secretary, false)
 	var err error
 	d.room.AddOffice()
-	d.meetingID, err = d.secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp thường kỳ tháng 12", Starts: d.room.Now().Add(30 * time.Minute)})
+	d.meetingID, err = d.secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{
+		Title:  "Phiên họp thường kỳ tháng 12",
+		Starts: d.room.Now().Add(30 * time.Minute),
+	})
 	d.mustSucceed(err)
 	for n := 1; n <= 19; n++ {
 		p := meeting.Participant{Person: memberID(n), Member: true, Chairman: n == 1}
@@ -121,19 +133,31 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 		}
 		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{Participant: p}))
 	}
-	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: substituteAttendeeID, StandInFor: memberID(17)}}))
+	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: substituteAttendeeID, StandInFor: memberID(17)},
+	}))
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
-		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}}))
+		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{
+			Participant: meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}},
+		}))
 		item, err := d.secretary.MeetingAdmin.AddItem(d.meetingID, desk.ItemForm{
-			Title: fmt.Sprintf("Nội dung số %d", n+1), Kind: meeting.ItemDiscuss, PlannedMinutes: 20, Reporter: guest, Audience: []meeting.PersonID{guest},
+			Title:          fmt.Sprintf("Nội dung số %d", n+1),
+			Kind:           meeting.ItemDiscuss,
+			PlannedMinutes: 20,
+			Reporter:       guest,
+			Audience:       []meeting.PersonID{guest},
 		}, "")
 		d.mustSucceed(err)
 		d.items = append(d.items, item)
 	}
 	d.secretary.MeetingAdmin.AttachFile(d.meetingID, d.items[0], samplePDF("Báo cáo", 5))
 	for vote, n := range map[meeting.VoteID]int{"early": 1, "late": 4} {
-		d.mustSucceed(d.secretary.Votes.PrepareVote(d.meetingID, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive}))
+		d.mustSucceed(d.secretary.Votes.PrepareVote(d.meetingID, d.items[n], vote, votes.VoteForm{
+			Question: "Thông qua?",
+			Template: meeting.TemplateResolution,
+			Mode:     poll.NamesShownLive,
+		}))
 	}
 	d.secretary.waitFor("all is prepared", func() bool {
 		v := d.secretary.MeetingAdmin.MeetingEditorView(d.meetingID)
@@ -206,7 +230,10 @@ func (d *sessionScenario) recordPresence(p meeting.PersonID, presence attendance
 // performChairStep performs the chair's next step, which must be of the given kind.
 func (d *sessionScenario) performChairStep(kind chair.StepKind) {
 	d.t.Helper()
-	d.chair.waitFor("the next step is to "+string(kind), func() bool { n := d.chair.Chair.ConsoleView(d.meetingID).NextStep; return n.Kind == kind && n.Enabled })
+	d.chair.waitFor("the next step is to "+string(kind), func() bool {
+		n := d.chair.Chair.ConsoleView(d.meetingID).NextStep
+		return n.Kind == kind && n.Enabled
+	})
 	before := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	d.mustSucceed(d.chair.Chair.PerformStep(d.meetingID, d.chair.Chair.ConsoleView(d.meetingID).NextStep))
 	d.chair.waitFor("it is done", func() bool {
@@ -220,13 +247,24 @@ func (d *sessionScenario) requestAndSpeak(p meeting.PersonID, kind floor.Kind, m
 	d.t.Helper()
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	if own := d.devices[p]; own != nil {
-		own.waitFor("he can ask", func() bool { v := own.Speakers.Floor(d.meetingID); return v.Item == now && v.CanRequestToSpeak })
+		own.waitFor("he can ask", func() bool {
+			v := own.Speakers.Floor(d.meetingID)
+			return v.Item == now && v.CanRequestToSpeak
+		})
 		d.mustSucceed(own.Device.Submit(d.meetingID, meeting.RequestFloor{Item: own.currentItem(d.meetingID), Type: kind}))
 	} else {
 		d.secretary.waitFor("the item", func() bool { return d.secretary.Speakers.Floor(d.meetingID).Item == now })
-		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.RequestFloor{Item: d.secretary.currentItem(d.meetingID), Person: p, Type: kind})) // a participant on the phone
+		// a participant on the phone
+		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.RequestFloor{
+			Item:   d.secretary.currentItem(d.meetingID),
+			Person: p,
+			Type:   kind,
+		}))
 	}
-	d.chair.waitFor("the wish of "+string(p), func() bool { q := d.chair.Speakers.Floor(d.meetingID).Queue; return len(q) == 1 && q[0].ID == p })
+	d.chair.waitFor("the wish of "+string(p), func() bool {
+		q := d.chair.Speakers.Floor(d.meetingID).Queue
+		return len(q) == 1 && q[0].ID == p
+	})
 	d.giveFloor(p, kind, minutes)
 }
 
@@ -254,9 +292,12 @@ func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes
 func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 	d.t.Helper()
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
-	d.secretary.waitFor("the server's time", func() bool { return d.room.Now().Sub(d.secretary.Agenda.Meeting(d.meetingID).Now) < time.Minute })
+	d.secretary.waitFor("the server's time", func() bool {
+		return d.room.Now().Sub(d.secretary.Agenda.Meeting(d.meetingID).Now) < time.Minute
+	})
 	d.secretary.waitFor("the speaker", func() bool {
-		return d.secretary.Speakers.Floor(d.meetingID).Speaker.ID == speaker && d.secretary.Minutes.NotesView(d.meetingID, "", 10).Target.ID == now
+		return d.secretary.Speakers.Floor(d.meetingID).Speaker.ID == speaker &&
+			d.secretary.Minutes.NotesView(d.meetingID, "", 10).Target.ID == now
 	})
 	d.mustSucceed(d.secretary.Minutes.TakeNote(d.meetingID, "", "Đề nghị bổ sung số liệu"))
 	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
@@ -275,7 +316,9 @@ func (d *sessionScenario) callInGuest() {
 	d.t.Helper()
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	d.mustSucceed(d.chair.Device.Submit(d.meetingID, meeting.SetGuestPresence{Item: now, As: attendance.CalledIntoRoom}))
-	d.secretary.waitFor("the call", func() bool { return len(d.secretary.Device.SessionView().Meetings[d.meetingID].Items[now].Guests) == 1 })
+	d.secretary.waitFor("the call", func() bool {
+		return len(d.secretary.Device.SessionView().Meetings[d.meetingID].Items[now].Guests) == 1
+	})
 	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetGuestPresence{Item: now, As: attendance.Present}))
 	d.chair.waitFor("the guest", func() bool {
 		for p := range d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests {
@@ -291,14 +334,16 @@ func (d *sessionScenario) askQuestion(asker, addressee meeting.PersonID, minutes
 	d.t.Helper()
 	own := d.devices[asker]
 	own.waitFor("questions are taken", func() bool {
-		return own.Speakers.Questions(d.meetingID).CanAsk && own.Speakers.Floor(d.meetingID).Item == d.chair.Speakers.Floor(d.meetingID).Item
+		return own.Speakers.Questions(d.meetingID).CanAsk &&
+			own.Speakers.Floor(d.meetingID).Item == d.chair.Speakers.Floor(d.meetingID).Item
 	})
 	d.mustSucceed(own.Speakers.AskQuestion(d.meetingID, "", addressee, "Bao giờ hoàn thành?"))
 	d.chair.waitFor("the question", func() bool { return len(d.chair.Speakers.Questions(d.meetingID).Rows) == 1 })
 	q := d.chair.Speakers.Questions(d.meetingID).Rows[0].ID
 	d.mustSucceed(d.chair.Speakers.StartAnsweringQuestion(d.meetingID, q))
 	d.chair.waitFor("the answer", func() bool {
-		return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == addressee && d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
+		return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == addressee &&
+			d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
 	})
 	d.room.AdvanceClock(time.Duration(minutes) * time.Minute)
 	d.mustSucceed(d.chair.Device.Submit(d.meetingID, meeting.MarkQuestionAnswered{Item: d.chair.currentItem(d.meetingID), Question: q}))
@@ -331,13 +376,19 @@ func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) 
 	for n, p := range voters {
 		own := d.devices[p]
 		choice := min(n%5, 2)
-		own.waitFor("the vote", func() bool { b, ok := own.Votes.Ballot(at); return ok && b.MayVote })
+		own.waitFor("the vote", func() bool {
+			b, ok := own.Votes.Ballot(at)
+			return ok && b.MayVote
+		})
 		d.mustSucceed(own.Votes.CastBallot(at, poll.Ballot{Marks: []int{choice}}))
 		counted.ballotCountByAnswer[choice]++
 	}
 	for _, p := range voters {
 		own := d.devices[p]
-		own.waitFor("counted", func() bool { b, _ := own.Votes.Ballot(at); return b.BallotState == votes.BallotCounted })
+		own.waitFor("counted", func() bool {
+			b, _ := own.Votes.Ballot(at)
+			return b.BallotState == votes.BallotCounted
+		})
 	}
 	d.performChairStep(chair.StepCloseVote)
 	d.performChairStep(chair.StepAnnounceResult)
@@ -351,7 +402,10 @@ func (d *sessionScenario) runFirstItems() {
 	d.mustSucceed(d.chair.Device.Submit(d.meetingID, meeting.GivePresenter{Item: d.chair.currentItem(d.meetingID), To: memberID(3)}))
 	third := d.devices[memberID(3)]
 	third.waitFor("he presents", func() bool { return third.Reader.View(d.meetingID).CanTurnPageForAll })
-	d.mustSucceed(third.Device.Submit(d.meetingID, meeting.ShowPage{Item: d.items[0], PageRef: meeting.PageRef{Document: d.secretary.Agenda.Meeting(d.meetingID).Items[0].Documents[0].ID, Page: 4}}))
+	d.mustSucceed(third.Device.Submit(d.meetingID, meeting.ShowPage{
+		Item:    d.items[0],
+		PageRef: meeting.PageRef{Document: d.secretary.Agenda.Meeting(d.meetingID).Items[0].Documents[0].ID, Page: 4},
+	}))
 	for _, own := range d.devices {
 		own.waitFor("page 4", func() bool { return own.Reader.View(d.meetingID).Page == 4 })
 	}
@@ -436,7 +490,8 @@ func (d *sessionScenario) requestFloorOffline() {
 func (d *sessionScenario) waitUntilPresiding(p meeting.PersonID) {
 	d.t.Helper()
 	d.chair.waitFor(string(p)+" presides", func() bool {
-		return d.chair.Device.SessionView().Meetings[d.meetingID].Presiding == p && d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
+		return d.chair.Device.SessionView().Meetings[d.meetingID].Presiding == p &&
+			d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
 	})
 	d.expectedRecord.presidingChairs = append(d.expectedRecord.presidingChairs, p)
 }
@@ -450,7 +505,10 @@ func (d *sessionScenario) simulateChairDeviceFailure() {
 	d.chair.Device.Close()
 	delete(d.devices, memberID(2))
 	d.chair = d.devices[memberID(1)]
-	d.chair.waitFor("the meeting is alone", func() bool { a := d.chair.Chair.ChairAbsence(); return a.Meeting == d.meetingID && a.UserCanPreside })
+	d.chair.waitFor("the meeting is alone", func() bool {
+		a := d.chair.Chair.ChairAbsence()
+		return a.Meeting == d.meetingID && a.UserCanPreside
+	})
 	d.mustSucceed(d.chair.Chair.ContinueWithoutChair(d.chair.Chair.ChairAbsence()))
 	d.waitUntilPresiding(memberID(1))
 }

@@ -20,7 +20,10 @@ func workOf(t testing.TB, size agendatest.Size, user meeting.PersonID) map[strin
 	m.MustExecute("tuong", meeting.OpenVote{Item: firstItem, Vote: "v"})
 	o := newOffice(t, m, user)
 	command := func(by meeting.PersonID, c meeting.Command) func() {
-		return func() { scratch := *m; scratch.MustExecute(by, c) }
+		return func() {
+			scratch := *m
+			scratch.MustExecute(by, c)
+		}
 	}
 	work := map[string]func(){
 		"check in":    command(agendatest.Member(0), meeting.RecordPresence{As: attendance.Present}),

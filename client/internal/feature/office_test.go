@@ -66,7 +66,12 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 		"reading list": func() any { return a.ReadingList() },
 		"waiting":      func() any { return a.WaitingForChair() },
 		"inbox": func() any {
-			return inbox.Build(inbox.Sources{Meetings: a.Meetings(), Updates: a.Updates(), Polls: polls.Register().Rows, Official: official.Inbox()})
+			return inbox.Build(inbox.Sources{
+				Meetings: a.Meetings(),
+				Updates:  a.Updates(),
+				Polls:    polls.Register().Rows,
+				Official: official.Inbox(),
+			})
 		},
 		"reader":      func() any { return o.reader.View("m") },
 		"ink":         func() any { return notes.Ink("m") },
@@ -81,12 +86,15 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 		"item's vote": func() any { return vo.ItemVotes("m", "") },
 		"all votes":   func() any { return vo.ListVotes("m") },
 		"ballots":     func() any { return vo.ActiveBallots() },
-		"ballot":      func() any { b, _ := vo.Ballot(agenda.VoteRef{Meeting: "m", Item: firstItem, Vote: "v"}); return b },
-		"floor":       func() any { return floor.Floor("m") },
-		"people":      func() any { return floor.Participants("m") },
-		"requests":    func() any { return []any{calls.AssistanceRequests("m"), calls.Announcements("m")} },
-		"notes":       func() any { return []any{minute.NotesView("m", "", 20), minute.NoteTargets("m")} },
-		"documents":   func() any { return official.Rows("m") },
+		"ballot": func() any {
+			b, _ := vo.Ballot(agenda.VoteRef{Meeting: "m", Item: firstItem, Vote: "v"})
+			return b
+		},
+		"floor":     func() any { return floor.Floor("m") },
+		"people":    func() any { return floor.Participants("m") },
+		"requests":  func() any { return []any{calls.AssistanceRequests("m"), calls.Announcements("m")} },
+		"notes":     func() any { return []any{minute.NotesView("m", "", 20), minute.NoteTargets("m")} },
+		"documents": func() any { return official.Rows("m") },
 	}
 	return o
 }
@@ -116,7 +124,11 @@ func addStroke(t testing.TB, n int) meeting.Command {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return meeting.AddStroke{Item: firstItem, Document: "doc", Stroke: ink.Stroke{ID: "s" + strconv.Itoa(n), Page: 1, Version: 1, Tool: ink.Line, Width: 2, Ink: packed}}
+	return meeting.AddStroke{
+		Item:     firstItem,
+		Document: "doc",
+		Stroke:   ink.Stroke{ID: "s" + strconv.Itoa(n), Page: 1, Version: 1, Tool: ink.Line, Width: 2, Ink: packed},
+	}
 }
 
 func (o *office) wait(d time.Duration) { o.Now = o.Now.Add(d) }

@@ -114,13 +114,24 @@ func (o *office) play(t *testing.T, pick func(n int) int, step int) {
 		o.view.ClockOffset = time.Duration(pick(2)) * 7 * time.Second
 		o.view.Outbox = []replica.OutboxCommand{{Command: meeting.CloseVote{Item: item, Vote: "v"}}}[:pick(2)]
 	case 3:
-		tryAll(meeting.SetParticipant{Participant: meeting.Participant{Person: who, Name: fmt.Sprint("An ", step), Order: pick(3), Member: pick(2) == 0}},
+		tryAll(
+			meeting.SetParticipant{
+				Participant: meeting.Participant{Person: who, Name: fmt.Sprint("An ", step), Order: pick(3), Member: pick(2) == 0},
+			},
 			meeting.SetParticipant{Participant: meeting.Participant{Person: "x" + who, Name: "Thay", StandInFor: who}},
-			meeting.RemoveParticipant{Person: other}, meeting.GiveRSVP{Reply: meeting.Absent, Reason: fmt.Sprint("Bận ", step)},
-			meeting.AssignSeat{Person: who}, meeting.DeclareRecusal{Item: item, Person: who, Reason: "Liên quan"},
-			meeting.SetAudience{ID: item, Restricted: pick(2) == 0, Audience: []meeting.PersonID{"tuong", who}})
+			meeting.RemoveParticipant{Person: other},
+			meeting.GiveRSVP{Reply: meeting.Absent, Reason: fmt.Sprint("Bận ", step)},
+			meeting.AssignSeat{Person: who},
+			meeting.DeclareRecusal{Item: item, Person: who, Reason: "Liên quan"},
+			meeting.SetAudience{ID: item, Restricted: pick(2) == 0, Audience: []meeting.PersonID{"tuong", who}},
+		)
 	case 4:
-		tryAll(meeting.RecordPresence{As: attendance.Present}, meeting.RecordPresence{As: attendance.Left}, showPage(1+pick(20)), addStroke(t, step))
+		tryAll(
+			meeting.RecordPresence{As: attendance.Present},
+			meeting.RecordPresence{As: attendance.Left},
+			showPage(1+pick(20)),
+			addStroke(t, step),
+		)
 	case 5:
 		tryAll(meeting.RequestFloor{Item: item, Type: floor.NewPoint}, meeting.GiveFloor{Item: item, To: who, Seconds: 90},
 			meeting.EndSpeech{Item: item, Person: o.State.Contents[item].Floor.Speech.Person}, meeting.GivePresenter{Item: item, To: who},
@@ -235,10 +246,17 @@ func TestForDecisionsKeepsWhatCommandsNeed(t *testing.T) {
 		}
 		reduced.Now = full.Now
 		for _, c := range []meeting.Command{
-			meeting.GivePresenter{Item: i, To: who}, meeting.PrepareVote{Item: i, Vote: "v", Plan: v.Plan}, meeting.RemoveVote{Item: i, Vote: "v"},
-			meeting.PoseVote{Item: i, Vote: "v"}, meeting.OpenVote{Item: i, Vote: "v"}, meeting.RemindVoters{Item: i, Vote: "v"},
-			meeting.CloseVote{Item: i, Vote: "v"}, meeting.CancelVote{Item: i, Vote: "v", Reason: "-"}, meeting.AnnounceVote{Item: i, Vote: "v"},
-			meeting.RepeatVote{Item: i, Vote: "v", NewID: "w"}, meeting.AppointTellers{Item: i, Vote: "v"},
+			meeting.GivePresenter{Item: i, To: who},
+			meeting.PrepareVote{Item: i, Vote: "v", Plan: v.Plan},
+			meeting.RemoveVote{Item: i, Vote: "v"},
+			meeting.PoseVote{Item: i, Vote: "v"},
+			meeting.OpenVote{Item: i, Vote: "v"},
+			meeting.RemindVoters{Item: i, Vote: "v"},
+			meeting.CloseVote{Item: i, Vote: "v"},
+			meeting.CancelVote{Item: i, Vote: "v", Reason: "-"},
+			meeting.AnnounceVote{Item: i, Vote: "v"},
+			meeting.RepeatVote{Item: i, Vote: "v", NewID: "w"},
+			meeting.AppointTellers{Item: i, Vote: "v"},
 		} {
 			if want := full.WouldCommandChangeState(c); reduced.WouldCommandChangeState(c) != want {
 				rt.Fatalf("%s: only the full context says %t", c.Kind(), want)

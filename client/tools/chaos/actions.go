@@ -36,7 +36,12 @@ func (u *simulatedUser) nextAction() userAction {
 		return u.strokeAction(clearedDocumentID, false)
 	case u.room.presenter():
 		if u.random.IntN(4) > 0 {
-			return u.newAction("item/"+meetingID+"/"+runningItemID, "page.show", jsonObject{"item": runningItemID, "document": sharedDocumentID, "version": 1, "page": u.randomPage()})
+			return u.newAction("item/"+meetingID+"/"+runningItemID, "page.show", jsonObject{
+				"item":     runningItemID,
+				"document": sharedDocumentID,
+				"version":  1,
+				"page":     u.randomPage(),
+			})
 		}
 	}
 	switch n := u.random.IntN(20); {
@@ -45,7 +50,11 @@ func (u *simulatedUser) nextAction() userAction {
 	case n < 9:
 		return u.voteAction(advanceVoteItemID)
 	case n < 11:
-		return u.newAction("meeting/"+meetingID, "rsvp.give", []jsonObject{{"reply": "coming"}, {"reply": "absent", "reason": "Đi công tác"}}[u.random.IntN(2)])
+		return u.newAction(
+			"meeting/"+meetingID,
+			"rsvp.give",
+			[]jsonObject{{"reply": "coming"}, {"reply": "absent", "reason": "Đi công tác"}}[u.random.IntN(2)],
+		)
 	case n < 13:
 		return u.inkAction("page.bookmark", sharedDocumentID, true, jsonObject{"version": 1, "page": u.randomPage(), "on": u.randomBool()})
 	case n < 15 && len(u.strokeIDs) > 0:
@@ -67,7 +76,11 @@ func (u *simulatedUser) newAction(stream, kind string, data jsonObject) userActi
 }
 
 func (u *simulatedUser) voteAction(item string) userAction {
-	return u.newAction("item/"+meetingID+"/"+item, "vote.cast", jsonObject{"item": item, "vote": "v-1", "ballot": jsonObject{"marks": []int{u.random.IntN(2)}}})
+	return u.newAction("item/"+meetingID+"/"+item, "vote.cast", jsonObject{
+		"item":   item,
+		"vote":   "v-1",
+		"ballot": jsonObject{"marks": []int{u.random.IntN(2)}},
+	})
 }
 
 func (u *simulatedUser) inkAction(kind, document string, private bool, data jsonObject) userAction {

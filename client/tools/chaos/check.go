@@ -101,7 +101,8 @@ func (d *device) diffWithServer() ([]string, error) {
 				return nil, err
 			}
 			if !reflect.DeepEqual(is.Snapshot, has) {
-				out = append(out, fmt.Sprintf("%s has stream %s as\n      %.2000s\n    but the server has\n      %.2000s", d.clientID, stream, held[stream], all[stream]))
+				out = append(out, fmt.Sprintf("%s has stream %s as\n      %.2000s\n    but the server has\n      %.2000s",
+					d.clientID, stream, held[stream], all[stream]))
 			}
 		}
 		if len(out) == 0 || time.Now().After(until) {

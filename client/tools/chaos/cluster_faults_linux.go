@@ -39,7 +39,10 @@ func (f *clusterFaultInjector) inject(ctx context.Context, deadline time.Time) e
 	if err != nil {
 		return err
 	}
-	f.faultInjectors = []func() error{f.killServer, f.killServer, f.killServer, f.suspendServer, f.suspendServer, f.suspendServer, f.killDatabase, f.skewRandomClock, f.resetConnections, f.resetConnections, f.resetConnections}
+	f.faultInjectors = []func() error{
+		f.killServer, f.killServer, f.killServer, f.suspendServer, f.suspendServer, f.suspendServer, f.killDatabase,
+		f.skewRandomClock, f.resetConnections, f.resetConnections, f.resetConnections,
+	}
 	err = f.injectUntil(ctx, deadline, f.err)
 	f.pendingRecoveries.Wait()
 	err = errors.Join(err, f.err(), f.room.waitHealthy())
@@ -142,7 +145,11 @@ func (f *clusterFaultInjector) failoverSummary() string {
 		return "no failover: the room's owner was never killed"
 	}
 	slices.Sort(f.failoverDurations)
-	return fmt.Sprintf("failover time: median %s, maximum %s", f.failoverDurations[len(f.failoverDurations)/2].Round(10*time.Millisecond), f.failoverDurations[len(f.failoverDurations)-1].Round(10*time.Millisecond))
+	return fmt.Sprintf(
+		"failover time: median %s, maximum %s",
+		f.failoverDurations[len(f.failoverDurations)/2].Round(10*time.Millisecond),
+		f.failoverDurations[len(f.failoverDurations)-1].Round(10*time.Millisecond),
+	)
 }
 
 func (f *clusterFaultInjector) suspendServer() error {

@@ -55,11 +55,22 @@ func (c *cluster) setUp(ctx context.Context, program string, skewClocks bool) er
 	if err = errors.Join(err, os.Mkdir(files, 0o700)); err != nil {
 		return err
 	}
-	env := []string{"PHONGHOP_DATABASE=" + c.database.url(), "PHONGHOP_FILES=" + files, "PHONGHOP_SECRET_KEY=the secret key of a cluster under test"}
+	env := []string{
+		"PHONGHOP_DATABASE=" + c.database.url(),
+		"PHONGHOP_FILES=" + files,
+		"PHONGHOP_SECRET_KEY=the secret key of a cluster under test",
+	}
 	for i := range c.runningByServerIndex {
 		host := loopbackAddress(i)
 		name := fmt.Sprint("server", i+1)
-		s := &server{binaryPath: program, dir: c.dir, name: name, dataDir: filepath.Join(c.dir, name), address: net.JoinHostPort(host, strconv.Itoa(c.port)), env: env}
+		s := &server{
+			binaryPath: program,
+			dir:        c.dir,
+			name:       name,
+			dataDir:    filepath.Join(c.dir, name),
+			address:    net.JoinHostPort(host, strconv.Itoa(c.port)),
+			env:        env,
+		}
 		s.args = []string{"--cluster", net.JoinHostPort(host, strconv.Itoa(clusterPort)), "--listen", net.JoinHostPort(host, "0")}
 		if skewClocks {
 			s.clock = &skewedClock{filepath.Join(c.dir, name+"-clock")}

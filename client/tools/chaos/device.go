@@ -32,7 +32,11 @@ func (d *device) start() {
 	server := session.NewServer(d.room.proxy.url(), d.room.serverKeyPin)
 	server.SetToken(d.user.token)
 	d.session = session.Start(session.Options{
-		Server: server, Me: roster.Person{ID: roster.PersonID(d.user.id)}, UserCache: d.store.Area(d.user.id), DeviceID: d.clientID, ClientVersion: "faults",
+		Server:        server,
+		Me:            roster.Person{ID: roster.PersonID(d.user.id)},
+		UserCache:     d.store.Area(d.user.id),
+		DeviceID:      d.clientID,
+		ClientVersion: "faults",
 		Dial: func(ctx context.Context) (session.Socket, error) {
 			s, err := server.Dial(ctx)
 			if err != nil {
@@ -106,7 +110,12 @@ func (d *device) generateLoad(ctx context.Context, nextPause func() time.Duratio
 		}
 		// The client may reject a command that is invalid in its local state, so errors are ignored.
 		if a.documentID != "" {
-			_ = d.session.SubmitInk(meetingID, meeting.LayerID{Item: runningItemID, Document: meeting.DocumentID(a.documentID)}, a.isPrivate, c)
+			_ = d.session.SubmitInk(
+				meetingID,
+				meeting.LayerID{Item: runningItemID, Document: meeting.DocumentID(a.documentID)},
+				a.isPrivate,
+				c,
+			)
 		} else {
 			_ = d.session.Submit(meetingID, c)
 		}

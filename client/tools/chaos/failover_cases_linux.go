@@ -31,10 +31,22 @@ var failoverCases = []failoverCase{
 	{"blocked", "replication is blocked for 45 s, then the primary is lost", 3, false, (*failoverRun).blockReplication},
 	{"stale", "a standby misses writes, and returns just as the primary is lost", 3, false, (*failoverRun).injectStaleStandby},
 	{"slow", "the primary's link is slow, then the primary is lost", 3, true, (*failoverRun).injectSlowLink},
-	{"upload", "a document is uploaded and attached, then the primary is killed at once", 3, true, (*failoverRun).uploadDocumentThenKillPrimary},
+	{
+		"upload",
+		"a document is uploaded and attached, then the primary is killed at once",
+		3,
+		true,
+		(*failoverRun).uploadDocumentThenKillPrimary,
+	},
 	{"vote", "secret ballots are cast before, during and after a failover", 3, true, (*failoverRun).failOverDuringSecretVote},
 	{"two-standby", "two hosts: the standby is lost, and comes back", 2, true, (*failoverRun).injectLossOfOnlyStandby},
-	{"two-primary", "two hosts: the primary is lost, the standby promoted, the old primary comes back", 2, true, (*failoverRun).promoteManually},
+	{
+		"two-primary",
+		"two hosts: the primary is lost, the standby promoted, the old primary comes back",
+		2,
+		true,
+		(*failoverRun).promoteManually,
+	},
 }
 
 // awaitFailover waits until devices write on a new primary.
@@ -70,7 +82,9 @@ func (t *failoverRun) powerOffPrimary(ctx context.Context) error {
 // empty host matches all hosts.
 func (t *failoverRun) reportAcksAsViolations(since time.Time, client, host, reason string) {
 	now := time.Now()
-	for _, a := range append(acksBetween(t.room.ledger.Acks(), since, now, client), acksBetween(t.probe.copyConfirmedCommits(), since, now, host)...) {
+	for _, a := range append(acksBetween(t.room.ledger.Acks(), since, now, client),
+		acksBetween(t.probe.copyConfirmedCommits(), since, now, host)...,
+	) {
 		t.fail(splitBrain, "%s of %s was acknowledged although %s", a.Command, a.Client, reason)
 	}
 }
@@ -87,7 +101,11 @@ func (t *failoverRun) injectNetworkPartition(ctx context.Context) error {
 	// The device connected to the isolated host may have stopped sending, so try a new connection as well.
 	isolated := t.newRoomConnectedThrough(t.primary.server, nil)
 	isolated.http = newHTTPClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Second)
-	if isolated.sendCommand(isolated.secretary(), "item.add", jsonObject{"id": "i-" + rand.Text(), "type": "vote", "details": jsonObject{"title": "Thử"}}) == nil {
+	if isolated.sendCommand(isolated.secretary(), "item.add", jsonObject{
+		"id":      "i-" + rand.Text(),
+		"type":    "vote",
+		"details": jsonObject{"title": "Thử"},
+	}) == nil {
 		t.fail(splitBrain, "%s accepted a command while it was cut off", t.primary.name)
 	}
 	t.reportAcksAsViolations(since, t.deviceByOnlyReachableHost[t.primary].clientID, t.primary.name, "its host was cut off")
@@ -189,7 +207,13 @@ func (t *failoverRun) uploadDocumentThenKillPrimary(ctx context.Context) error {
 	if err := uploader.sendHTTPRequest(secretary.token, "POST", "/v1/documents?name=b.pdf", content.Bytes(), &file); err != nil {
 		return err
 	}
-	err := t.room.sendCommand(secretary, "document.attach", jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"})
+	err := t.room.sendCommand(secretary, "document.attach", jsonObject{
+		"item":     runningItemID,
+		"document": id,
+		"title":    id,
+		"hash":     file.Hash,
+		"name":     "b.pdf",
+	})
 	if err != nil {
 		return err
 	}

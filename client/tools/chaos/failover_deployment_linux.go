@@ -218,7 +218,8 @@ func (d *deployment) findPrimary(ctx context.Context) (primary *testHost, err er
 
 // awaitReplication waits until all standby databases receive streaming replication, and one of them can be promoted.
 func (d *deployment) awaitReplication(ctx context.Context) error {
-	query := fmt.Sprintf("SELECT count(*) = %d AND bool_or(sync_state = 'sync') FROM pg_stat_replication WHERE state = 'streaming'", len(d.hosts)-1)
+	query := fmt.Sprintf("SELECT count(*) = %d AND bool_or(sync_state = 'sync') FROM pg_stat_replication WHERE state = 'streaming'",
+		len(d.hosts)-1)
 	return waitFor(ctx, "all standbys to stream", func() bool {
 		return d.nextReachableHost().queryBool(ctx, query) && (d.patroniClient == nil || len(d.hostsByPatroniRole(ctx)) == 3)
 	})

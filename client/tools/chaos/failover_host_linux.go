@@ -78,8 +78,11 @@ func newTestHost(ctx context.Context, name, address, logDir string) (*testHost, 
 	h := &testHost{name: name, address: address, rootDir: filepath.Join(hostDisksDir, name), logDir: logDir}
 	h.database = &postgres{binDir: programs, dir: filepath.Join(h.rootDir, "run")}
 	h.server = &server{
-		binaryPath: filepath.Join(h.rootDir, "phonghop-server"), dir: logDir, name: name + "-server",
-		dataDir: filepath.Join(h.rootDir, "phonghop"), address: net.JoinHostPort(address, roomPort),
+		binaryPath: filepath.Join(h.rootDir, "phonghop-server"),
+		dir:        logDir,
+		name:       name + "-server",
+		dataDir:    filepath.Join(h.rootDir, "phonghop"),
+		address:    net.JoinHostPort(address, roomPort),
 	}
 	err = runShell(ctx, `umask 022; mkdir "$3"; cd "$3"
 		cp -a /etc etc
@@ -111,7 +114,17 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 		mount --bind "$1/etc" /etc
 		echo ready
 		sleep infinity & wait`
-	cmd := exec.CommandContext(context.WithoutCancel(ctx), "nsenter", "--net=/run/netns/"+h.name, "sh", "-ec", script, "init", h.rootDir, filepath.Join(h.logDir, h.name+"-postgresql")) //nolint:gosec // the test's own
+	cmd := exec.CommandContext(
+		context.WithoutCancel(ctx),
+		"nsenter",
+		"--net=/run/netns/"+h.name,
+		"sh",
+		"-ec",
+		script,
+		"init",
+		h.rootDir,
+		filepath.Join(h.logDir, h.name+"-postgresql"),
+	) //nolint:gosec // the test's own
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWIPC | syscall.CLONE_NEWNS}
 	cmd.Stderr = os.Stderr
 	out, err := cmd.StdoutPipe()
@@ -136,7 +149,19 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 
 // commandLineOnHost returns the command line that runs a program on the host.
 func (h *testHost) commandLineOnHost(args ...string) []string {
-	return append([]string{"nsenter", "-t", strconv.Itoa(h.init.Process.Pid), "-n", "-m", "-p", "-i", "env", "-i", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"}, args...)
+	return append([]string{
+		"nsenter",
+		"-t",
+		strconv.Itoa(h.init.Process.Pid),
+		"-n",
+		"-m",
+		"-p",
+		"-i",
+		"env",
+		"-i",
+		"LANG=C.UTF-8",
+		"PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+	}, args...)
 }
 
 // runHAScript runs a script of packaging/ha on the host.

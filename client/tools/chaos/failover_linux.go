@@ -60,7 +60,10 @@ func (cfg config) runInSandbox() error {
 	cmd.Stdout = os.Stdout
 	cmd.Stderr = os.Stderr
 	cmd.SysProcAttr = &syscall.SysProcAttr{
-		Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWNET, Unshareflags: syscall.CLONE_NEWNS, Pdeathsig: syscall.SIGKILL, Setsid: true,
+		Cloneflags:   syscall.CLONE_NEWPID | syscall.CLONE_NEWNET,
+		Unshareflags: syscall.CLONE_NEWNS,
+		Pdeathsig:    syscall.SIGKILL,
+		Setsid:       true,
 	}
 	err = cmd.Run()
 	if cfg.keepFiles || err != nil && ctx.Err() == nil {
@@ -117,7 +120,12 @@ func (cfg config) runFailoverCases(ctx context.Context, logDir string) error {
 
 // runCasesOnNewDeployment installs the high-availability setup on hostCount hosts, and runs the cases on that setup
 // one after the other.
-func (cfg config) runCasesOnNewDeployment(ctx context.Context, logDir string, hostCount int, cases []failoverCase) (results []caseResult, err error) {
+func (cfg config) runCasesOnNewDeployment(
+	ctx context.Context,
+	logDir string,
+	hostCount int,
+	cases []failoverCase,
+) (results []caseResult, err error) {
 	logProgress("installing the recipe for %d hosts", hostCount)
 	d, err := newDeployment(ctx, cfg.serverBinary, logDir, hostCount)
 	if err != nil {
@@ -203,10 +211,18 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 		err = t.checkNoDataWasLost(ctx, r)
 	}
 	if err != nil {
-		return caseResult{}, errors.Join(err, errors.New(strings.Join(t.violations.reports[:min(len(t.violations.reports), maxPrintedViolations)], "\n")))
+		return caseResult{}, errors.Join(err, errors.New(strings.Join(
+			t.violations.reports[:min(len(t.violations.reports), maxPrintedViolations)],
+			"\n",
+		)))
 	}
 	acks := t.room.ledger.Acks()
-	result := caseResult{name: c.name, violationSummary: t.violations, ackCount: len(acks), databaseOutage: longestGapBetweenAcks(t.probe.copyConfirmedCommits(), began, ended)}
+	result := caseResult{
+		name:             c.name,
+		violationSummary: t.violations,
+		ackCount:         len(acks),
+		databaseOutage:   longestGapBetweenAcks(t.probe.copyConfirmedCommits(), began, ended),
+	}
 	// Measure the outage only with the real client, so that the result includes the client's reconnect delay.
 	acks = slices.DeleteFunc(acks, func(a ledger.AcknowledgedCommand) bool { return !strings.HasPrefix(a.Client, "device-") })
 	result.deviceOutage = longestGapBetweenAcks(acks, began, ended)
@@ -232,7 +248,14 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 		}
 		networks = append(networks, n)
 	}
-	t.room = &testRoom{backend: t.deployment, proxy: networks[len(all)], ledger: ledger.New(), serverKeyPin: baseRoom.serverKeyPin, people: baseRoom.people, http: newHTTPClientWithoutKeepAlive(baseRoom.serverKeyPin, 30*time.Second)}
+	t.room = &testRoom{
+		backend:      t.deployment,
+		proxy:        networks[len(all)],
+		ledger:       ledger.New(),
+		serverKeyPin: baseRoom.serverKeyPin,
+		people:       baseRoom.people,
+		http:         newHTTPClientWithoutKeepAlive(baseRoom.serverKeyPin, 30*time.Second),
+	}
 	t.room.ledger.ExpectRestarts()
 	r = &testRun{config: p, room: t.room, maxPauseBetweenCommands: time.Second}
 	t.deviceByOnlyReachableHost = map[*testHost]*device{}
@@ -261,7 +284,14 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 // newRoomConnectedThrough returns a testRoom that connects through the given servers and proxy. The returned room
 // records its traffic in the ledger of the current test case.
 func (t *failoverRun) newRoomConnectedThrough(servers roomBackend, via *proxy) *testRoom {
-	return &testRoom{backend: servers, proxy: via, ledger: t.room.ledger, serverKeyPin: t.room.serverKeyPin, people: t.room.people, http: t.room.http}
+	return &testRoom{
+		backend:      servers,
+		proxy:        via,
+		ledger:       t.room.ledger,
+		serverKeyPin: t.room.serverKeyPin,
+		people:       t.room.people,
+		http:         t.room.http,
+	}
 }
 
 // newHTTPClientWithoutKeepAlive returns an HTTP client without keep-alive, because connections to a failed host would
@@ -278,7 +308,10 @@ func (t *failoverRun) startMonitors(ctx context.Context, p config) (stop func())
 		all.Go(func() { t.probe.run(ctx, h) })
 		all.Go(func() { t.room.checkStaleReads(ctx, p.newRandom(100+i), h.server.address) })
 	}
-	return func() { cancel(); all.Wait() }
+	return func() {
+		cancel()
+		all.Wait()
+	}
 }
 
 func (t *failoverRun) logEvent(format string, args ...any) {
@@ -392,9 +425,20 @@ func (r caseResult) String() string {
 	if ratio > 1.3 {
 		note = " (target: at most 1.3)"
 	}
-	return fmt.Sprintf("%-13s acknowledged %4d, lost %d, duplicated %d, reordered %d, diverged %d, split brain %d; recovery %5.1f s, database %5.1f s, ratio %.2f%s",
-		r.name, r.ackCount, r.countByKind[ledger.ViolationLost], r.countByKind[ledger.ViolationDuplicated], r.countByKind[ledger.ViolationReordered], r.countByKind[ledger.ViolationDiverged], r.countByKind[splitBrain],
-		r.deviceOutage.Seconds(), r.databaseOutage.Seconds(), ratio, note)
+	return fmt.Sprintf(
+		"%-13s acknowledged %4d, lost %d, duplicated %d, reordered %d, diverged %d, split brain %d; recovery %5.1f s, database %5.1f s, ratio %.2f%s",
+		r.name,
+		r.ackCount,
+		r.countByKind[ledger.ViolationLost],
+		r.countByKind[ledger.ViolationDuplicated],
+		r.countByKind[ledger.ViolationReordered],
+		r.countByKind[ledger.ViolationDiverged],
+		r.countByKind[splitBrain],
+		r.deviceOutage.Seconds(),
+		r.databaseOutage.Seconds(),
+		ratio,
+		note,
+	)
 }
 
 func printResults(results []caseResult) (passed int) {

@@ -55,7 +55,10 @@ func (p *databaseCommitProbe) commitUntilDisconnected(ctx context.Context, h *te
 	if err != nil || cmd.Start() != nil {
 		return
 	}
-	defer func() { _ = in.Close(); _ = cmd.Wait() }()
+	defer func() {
+		_ = in.Close()
+		_ = cmd.Wait()
+	}()
 	for answers := bufio.NewScanner(out); ; time.Sleep(probeInterval) {
 		a := ledger.AcknowledgedCommand{Client: h.name, Command: rand.Text(), SentAt: time.Now()}
 		attempt := p.attemptCount.Add(1)
@@ -84,5 +87,7 @@ func (p *databaseCommitProbe) copyConfirmedCommits() []ledger.AcknowledgedComman
 // missingCommits returns the confirmed commits that a host does not have.
 func (p *databaseCommitProbe) missingCommits(ctx context.Context, h *testHost) ([]ledger.AcknowledgedCommand, error) {
 	rows, err := h.database.query(ctx, "postgres", "SELECT id FROM probe")
-	return slices.DeleteFunc(p.copyConfirmedCommits(), func(a ledger.AcknowledgedCommand) bool { return strings.Contains(rows, a.Command) }), err
+	return slices.DeleteFunc(p.copyConfirmedCommits(), func(a ledger.AcknowledgedCommand) bool {
+		return strings.Contains(rows, a.Command)
+	}), err
 }

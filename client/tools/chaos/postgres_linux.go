@@ -55,7 +55,21 @@ func newPostgres(ctx context.Context) (*postgres, error) {
 			return nil, errors.Join(err, os.RemoveAll(p.dir))
 		}
 	}
-	err = p.run(ctx, "initdb", "--pgdata", filepath.Join(p.dir, "data"), "--username", "postgres", "--auth", "trust", "--no-sync", "--encoding", "UTF8", "--locale", "C")
+	err = p.run(
+		ctx,
+		"initdb",
+		"--pgdata",
+		filepath.Join(p.dir, "data"),
+		"--username",
+		"postgres",
+		"--auth",
+		"trust",
+		"--no-sync",
+		"--encoding",
+		"UTF8",
+		"--locale",
+		"C",
+	)
 	if err == nil {
 		err = p.start(ctx)
 	}
@@ -132,7 +146,10 @@ func (p *postgres) start(ctx context.Context) error {
 		p.processGroup = cmd.Process.Pid
 		p.exited = ended
 		p.mu.Unlock()
-		go func() { _ = cmd.Wait(); close(ended) }()
+		go func() {
+			_ = cmd.Wait()
+			close(ended)
+		}()
 		for alive := true; alive && time.Now().Before(until); {
 			if _, err = p.query(ctx, "postgres", "SELECT 1"); err == nil || ctx.Err() != nil {
 				return err

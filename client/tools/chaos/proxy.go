@@ -52,7 +52,10 @@ func (px *proxy) accept() {
 			_ = near.Close()
 			continue
 		}
-		l := &proxyConn{tcpConns: [2]*net.TCPConn{near.(*net.TCPConn), far.(*net.TCPConn)}, bytesUntilReset: [2]int{-1, -1}} //nolint:forcetypeassert // both are TCP connections
+		l := &proxyConn{
+			tcpConns:        [2]*net.TCPConn{near.(*net.TCPConn), far.(*net.TCPConn)},
+			bytesUntilReset: [2]int{-1, -1},
+		} //nolint:forcetypeassert // both are TCP connections
 		px.mu.Lock()
 		px.conns = append(px.conns, l)
 		px.mu.Unlock()

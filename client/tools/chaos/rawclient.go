@@ -52,7 +52,10 @@ func (rc *minimalProtocolClient) runConnection(ctx context.Context, ws *websocke
 		defer rc.room.openSocketCount.Add(-1)
 		rc.readLoop(ws, welcome, ignoreAnswers)
 	}()
-	defer func() { _ = ws.Close(); <-ended }()
+	defer func() {
+		_ = ws.Close()
+		<-ended
+	}()
 	select {
 	case <-welcome:
 	case <-ended:

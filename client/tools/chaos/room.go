@@ -62,7 +62,10 @@ const (
 
 func newTestRoom(servers roomBackend, px *proxy) *testRoom {
 	h := &testRoom{backend: servers, proxy: px, ledger: ledger.New(), serverKeyPin: keypin.New(keypin.Fingerprint{})}
-	h.http = &http.Client{Timeout: 3 * time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(h.serverKeyPin), MaxIdleConnsPerHost: 2}}
+	h.http = &http.Client{
+		Timeout:   3 * time.Minute,
+		Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(h.serverKeyPin), MaxIdleConnsPerHost: 2},
+	}
 	return h
 }
 
@@ -80,7 +83,12 @@ func (tr *testRoom) sendHTTPRequest(token, method, path string, request, respons
 			return err
 		}
 	}
-	r, err := http.NewRequestWithContext(context.Background(), method, "https://"+tr.backend.nextServerAddress()+path, bytes.NewReader(body))
+	r, err := http.NewRequestWithContext(
+		context.Background(),
+		method,
+		"https://"+tr.backend.nextServerAddress()+path,
+		bytes.NewReader(body),
+	)
 	if err != nil {
 		return err
 	}
@@ -178,7 +186,11 @@ func (tr *testRoom) presenter() person { return tr.people[2] }
 
 // sendCommand sends a command over HTTP, without recording it in the ledger.
 func (tr *testRoom) sendCommand(sender person, kind string, data jsonObject) error {
-	in := jsonObject{"client": "test-setup", "command": fmt.Sprintf("c-%d", time.Now().UnixNano()), "body": jsonObject{"kind": kind, "data": data}}
+	in := jsonObject{
+		"client":  "test-setup",
+		"command": fmt.Sprintf("c-%d", time.Now().UnixNano()),
+		"body":    jsonObject{"kind": kind, "data": data},
+	}
 	return tr.sendHTTPRequest(sender.token, "POST", "/v1/meetings/"+meetingID+"/commands", in, nil)
 }
 
@@ -210,10 +222,18 @@ func (tr *testRoom) prepareMeeting() error {
 		steps = append(steps, step{tr.secretary(), "participant.set", jsonObject{"participant": part}})
 	}
 	for _, id := range []string{runningItemID, restrictedItemID, advanceVoteItemID, secretVoteItemID} {
-		steps = append(steps, step{tr.secretary(), "item.add", jsonObject{"id": id, "type": "vote", "details": jsonObject{"title": "Nội dung " + id}}})
+		steps = append(steps, step{
+			tr.secretary(),
+			"item.add",
+			jsonObject{"id": id, "type": "vote", "details": jsonObject{"title": "Nội dung " + id}},
+		})
 	}
 	for _, id := range []string{sharedDocumentID, clearedDocumentID} {
-		steps = append(steps, step{tr.secretary(), "document.attach", jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"}})
+		steps = append(steps, step{
+			tr.secretary(),
+			"document.attach",
+			jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"},
+		})
 	}
 	plan := func(ahead bool, mode string) jsonObject {
 		rule := jsonObject{"set": "custom", "base": "members", "need": jsonObject{"num": 1, "den": 2, "more": true}}

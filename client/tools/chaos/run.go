@@ -124,7 +124,8 @@ func (r *testRun) runClients(ctx context.Context, during func(context.Context) e
 	until := time.Now().Add(3 * time.Minute) // generous, for a busy machine
 	for i, c := range r.clients {
 		if pending := c.waitUntilAllAnswered(until); pending != "" {
-			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, pending, r.room.ledger.FormatViolation(r.room.ledger.ViolationForUnansweredCommand(pending)))
+			return fmt.Errorf("%s, command %s: %s",
+				r.room.people[i].id, pending, r.room.ledger.FormatViolation(r.room.ledger.ViolationForUnansweredCommand(pending)))
 		}
 	}
 	return nil
@@ -160,8 +161,16 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 		}
 	}
 	fmt.Printf("%s; %d commands were resent\n", r.schedule, resent)
-	fmt.Printf("acknowledged %d (%d changed state; another %d were refused), lost %d, duplicated %d, reordered %d, diverged replicas %d\n",
-		done, changing, refused, v.countByKind[ledger.ViolationLost], v.countByKind[ledger.ViolationDuplicated], v.countByKind[ledger.ViolationReordered], v.countByKind[ledger.ViolationDiverged])
+	fmt.Printf(
+		"acknowledged %d (%d changed state; another %d were refused), lost %d, duplicated %d, reordered %d, diverged replicas %d\n",
+		done,
+		changing,
+		refused,
+		v.countByKind[ledger.ViolationLost],
+		v.countByKind[ledger.ViolationDuplicated],
+		v.countByKind[ledger.ViolationReordered],
+		v.countByKind[ledger.ViolationDiverged],
+	)
 	for _, s := range v.reports[:min(len(v.reports), maxPrintedViolations)] {
 		fmt.Println(s)
 	}
@@ -245,7 +254,10 @@ func (r *testRun) verifyRestore(ctx context.Context, v *violationSummary) error 
 	for _, d := range r.devices {
 		d.start()
 	}
-	if err := r.runClients(ctx, func(context.Context) error { time.Sleep(time.Second); return nil }); err != nil {
+	if err := r.runClients(ctx, func(context.Context) error {
+		time.Sleep(time.Second)
+		return nil
+	}); err != nil {
 		return err
 	}
 	if err := r.compareDevicesWithServer(v); err != nil {

@@ -99,8 +99,16 @@ func (v *secretVote) castBallot(ctx context.Context, p person, key, seed []byte,
 		return err
 	}
 	token := request.Token()
-	b := protocol.SecretBallot{Vote: secretVoteRef.Name(), Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{option}}
-	return retry(ctx, func() error { _, err := server.CastSecretBallot(ctx, b); return err })
+	b := protocol.SecretBallot{
+		Vote:      secretVoteRef.Name(),
+		Token:     hex.EncodeToString(token[:]),
+		Signature: signature,
+		Marks:     []int{option},
+	}
+	return retry(ctx, func() error {
+		_, err := server.CastSecretBallot(ctx, b)
+		return err
+	})
 }
 
 // retry calls attempt until it succeeds, for as long as a database failover may take.

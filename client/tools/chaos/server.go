@@ -74,7 +74,11 @@ func (s *server) start() error {
 	if err != nil {
 		return err
 	}
-	cmd := exec.CommandContext(context.Background(), s.binaryPath, append([]string{"serve", "--data", s.dataDir, "--no-mdns"}, s.args...)...) //nolint:gosec // the program under test
+	cmd := exec.CommandContext(
+		context.Background(),
+		s.binaryPath,
+		append([]string{"serve", "--data", s.dataDir, "--no-mdns"}, s.args...)...,
+	) //nolint:gosec // the program under test
 	cmd.Env = s.environment()
 	cmd.Stdout, cmd.Stderr = out, out
 	err = cmd.Start()
@@ -87,7 +91,10 @@ func (s *server) start() error {
 	s.exited = ended
 	s.killed = false
 	s.mu.Unlock()
-	go func() { _ = cmd.Wait(); close(ended) }()
+	go func() {
+		_ = cmd.Wait()
+		close(ended)
+	}()
 	return nil
 }
 

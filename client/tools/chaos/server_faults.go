@@ -22,7 +22,10 @@ func (f *serverFaultInjector) inject(ctx context.Context, deadline time.Time) er
 	if err != nil {
 		return err
 	}
-	f.faultInjectors = []func() error{f.killServer, f.killServer, f.killServer, f.suspendServer, f.skewRandomClock, f.fillDisk, f.resetConnections, f.resetConnections, f.resetConnections, f.resetConnections}
+	f.faultInjectors = []func() error{
+		f.killServer, f.killServer, f.killServer, f.suspendServer, f.skewRandomClock, f.fillDisk, f.resetConnections,
+		f.resetConnections, f.resetConnections, f.resetConnections,
+	}
 	return f.injectUntil(ctx, deadline, func() error {
 		if !f.backupTime.IsZero() || time.Now().Before(half) {
 			return nil

@@ -99,7 +99,8 @@ func (s *Services) unlockAdministrator(ctx context.Context, nameOrID string) (Un
 		}
 	}
 	if len(matches) != 1 {
-		return UnlockResult{}, fmt.Errorf("%q does not name exactly one administrator; use one of these IDs: %s", nameOrID, strings.Join(all, ", "))
+		return UnlockResult{}, fmt.Errorf("%q does not name exactly one administrator; use one of these IDs: %s",
+			nameOrID, strings.Join(all, ", "))
 	}
 	p := matches[0]
 	pin := temporaryPIN()
@@ -191,7 +192,15 @@ func (s *Services) lockAccountsUnusedSince(ctx context.Context, cutoff time.Time
 		}
 		if err == nil {
 			delete(countFrom, id)
-			err = s.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.AccountLockedAsUnused, Person: string(id), Name: s.Registry.Roster().State().People[id].Name}, "")
+			err = s.AuditLog.RecordSignIn(
+				ctx,
+				protocol.SignInRecord{
+					What:   protocol.AccountLockedAsUnused,
+					Person: string(id),
+					Name:   s.Registry.Roster().State().People[id].Name,
+				},
+				"",
+			)
 		}
 		if err != nil {
 			return err

@@ -24,7 +24,12 @@ func (s *Server) Port() int {
 func (s *Server) Addresses() []discovery.Address {
 	var named []discovery.Address
 	if c := s.options.Cluster; c.Host != "" {
-		named = append(named, discovery.Address{Host: c.Host, Port: c.SharedPort, Fingerprint: s.Fingerprint(), Room: s.dataDir.RoomID})
+		named = append(named, discovery.Address{
+			Host:        c.Host,
+			Port:        c.SharedPort,
+			Fingerprint: s.Fingerprint(),
+			Room:        s.dataDir.RoomID,
+		})
 	}
 	if s.options.Cluster.HostOnly {
 		return named
@@ -50,8 +55,12 @@ func (s *Server) addressesForBindIP(bindIP net.IP, port int) []discovery.Address
 	}
 	out := make([]discovery.Address, 0, len(hosts))
 	for _, h := range hosts {
-		out = append(out, discovery.Address{Host: h, Port: uint16(port), //nolint:gosec // a port has 16 bits
-			Fingerprint: s.Fingerprint(), Room: s.dataDir.RoomID})
+		out = append(out, discovery.Address{
+			Host:        h,
+			Port:        uint16(port), //nolint:gosec // a port has 16 bits
+			Fingerprint: s.Fingerprint(),
+			Room:        s.dataDir.RoomID,
+		})
 	}
 	return out
 }
@@ -62,7 +71,11 @@ func (s *Server) addressesForBindIP(bindIP net.IP, port int) []discovery.Address
 func (s *Server) advertisedAddress(local, remote netip.Addr) string {
 	local = local.Unmap().WithZone("")
 	remote = remote.Unmap().WithZone("")
-	if len(s.options.HostNames) == 0 && s.options.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == local }) {
+	if len(s.options.HostNames) == 0 &&
+		s.options.Cluster.Host == "" &&
+		local != remote &&
+		local.Is4() &&
+		!slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == local }) {
 		return ""
 	}
 	return s.bestAddress()

@@ -19,7 +19,10 @@ func TestAdvertisedAddress(t *testing.T) {
 	docker := netip.MustParseAddr("172.17.0.1")
 	lan := netip.MustParseAddr("192.168.1.10")
 	s := &Server{listener: l, dataDir: &DataDir{}}
-	s.localAddressCache = addressCache{fetchedAt: time.Now().Add(time.Hour), addrs: []pki.LocalAddr{{Addr: lan}, {Addr: docker, IsVirtual: true}}}
+	s.localAddressCache = addressCache{
+		fetchedAt: time.Now().Add(time.Hour),
+		addrs:     []pki.LocalAddr{{Addr: lan}, {Addr: docker, IsVirtual: true}},
+	}
 	for name, test := range map[string]struct{ local, remote, want string }{
 		"a tablet":                              {"192.168.1.10", "192.168.1.23", ""},
 		"the server's own machine":              {"127.0.0.1", "127.0.0.1", "192.168.1.10:8443"},

@@ -18,7 +18,10 @@ const damagedBallotDBAlertDuration = 24 * time.Hour
 
 // maintenanceAlerts returns the warnings for the room's secretaries, or nil if there are none.
 func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler) *protocol.MaintenanceAlerts {
-	out := protocol.MaintenanceAlerts{Damaged: f.Documents.DamagedHashes(), Ballots: f.DamagedBallotDBPath != "" && time.Since(f.openedAt) < damagedBallotDBAlertDuration}
+	out := protocol.MaintenanceAlerts{
+		Damaged: f.Documents.DamagedHashes(),
+		Ballots: f.DamagedBallotDBPath != "" && time.Since(f.openedAt) < damagedBallotDBAlertDuration,
+	}
 	if backups != nil {
 		if last, problem := backups.Status(); problem != backup.OK {
 			out.Backup = string(problem)
@@ -53,12 +56,16 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 		last, _ := backups.Status()
 		return float64(max(0, last.Unix()))
 	})
-	gauge("phonghop_backup_trouble", "1 if the last successful backup is older than a day, or if backups fail. See the log for the cause.", func() float64 {
-		if _, problem := backups.Status(); problem != backup.OK {
-			return 1
-		}
-		return 0
-	})
+	gauge(
+		"phonghop_backup_trouble",
+		"1 if the last successful backup is older than a day, or if backups fail. See the log for the cause.",
+		func() float64 {
+			if _, problem := backups.Status(); problem != backup.OK {
+				return 1
+			}
+			return 0
+		},
+	)
 }
 
 func (f *DataDir) activity() backup.Activity {

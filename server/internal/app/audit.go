@@ -13,7 +13,13 @@ func newSyslogForwarder(dataDir *DataDir, options Options) *syslog.Forwarder {
 	if options.Syslog == nil {
 		return nil
 	}
-	return &syslog.Forwarder{Config: *options.Syslog, Log: dataDir.AuditLog, KV: dataDir.KV, RoomID: dataDir.RoomID, Logger: options.Log}
+	return &syslog.Forwarder{
+		Config: *options.Syslog,
+		Log:    dataDir.AuditLog,
+		KV:     dataDir.KV,
+		RoomID: dataDir.RoomID,
+		Logger: options.Log,
+	}
 }
 
 // startAuditJobs deletes expired audit records and forwards new ones, until ctx is done.

@@ -35,7 +35,8 @@ func (s *Server) maintenanceAlerts(now time.Time) *protocol.MaintenanceAlerts {
 
 func (s *Server) registerCertificateMetrics(reg prometheus.Registerer) {
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "phonghop_certificate_days", Help: "Days until the institution's certificate expires. +Inf if the room uses its own certificate, which renews automatically.",
+		Name: "phonghop_certificate_days",
+		Help: "Days until the institution's certificate expires. +Inf if the room uses its own certificate, which renews automatically.",
 	}, func() float64 {
 		if c := s.tlsIdentity.InstitutionCert(); c != nil {
 			return time.Until(c.NotAfter).Hours() / 24
@@ -50,7 +51,10 @@ func (s *Server) watchCertificate(ctx context.Context) {
 	defer day.Stop()
 	for {
 		if c := s.tlsIdentity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, time.Now()) {
-			s.options.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file", "names", c.DNSNames, "ends", c.NotAfter)
+			s.options.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file",
+				"names", c.DNSNames,
+				"ends", c.NotAfter,
+			)
 			s.dataDir.Registry.NotifyListChanged() // so that administrators fetch the alert
 		}
 		select {

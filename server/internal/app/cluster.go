@@ -122,9 +122,13 @@ func answerUnknownHost(c net.Conn, config *tls.Config) {
 		return
 	}
 	resp := http.Response{
-		StatusCode: http.StatusNotFound, ProtoMajor: 1, ProtoMinor: 1, Close: true,
-		Header: http.Header{"Content-Type": {"text/plain; charset=utf-8"}, "Cache-Control": {"no-store"}},
-		Body:   io.NopCloser(strings.NewReader(unknownHostText)), ContentLength: int64(len(unknownHostText)),
+		StatusCode:    http.StatusNotFound,
+		ProtoMajor:    1,
+		ProtoMinor:    1,
+		Close:         true,
+		Header:        http.Header{"Content-Type": {"text/plain; charset=utf-8"}, "Cache-Control": {"no-store"}},
+		Body:          io.NopCloser(strings.NewReader(unknownHostText)),
+		ContentLength: int64(len(unknownHostText)),
 	}
 	_ = resp.Write(c)
 }

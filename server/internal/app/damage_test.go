@@ -52,7 +52,11 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 	}
 	whole := string(data)
 	copy(data[len(data)/2:], strings.Repeat("\xd7", len(data)/4))
-	for name, content := range map[string]string{"overwritten": string(data), "truncated": whole[:len(whole)/2], "not a database": strings.Repeat("a letter ", 99)} {
+	for name, content := range map[string]string{
+		"overwritten":    string(data),
+		"truncated":      whole[:len(whole)/2],
+		"not a database": strings.Repeat("a letter ", 99),
+	} {
 		if err := os.WriteFile(ballotStore, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}

@@ -62,10 +62,19 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 		if err != nil {
 			return nil, Dependencies{}, err
 		}
-		return db, Dependencies{EventLog: db.Log(), Accounts: db.Accounts(), AuditStore: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}, nil
+		return db, Dependencies{
+			EventLog:   db.Log(),
+			Accounts:   db.Accounts(),
+			AuditStore: db.AuditLog(),
+			KV:         db.KVStore(),
+			Documents:  db.Documents(),
+			Notes:      db.Notes(),
+			Mail:       db.MailQueue(),
+		}, nil
 	}
 	if _, err := os.Stat(filepath.Join(location.Dir, sqlite.FileName)); err == nil {
-		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL", postgres.ErrDataDirOfOtherDatabase, sqlite.FileName)
+		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL",
+			postgres.ErrDataDirOfOtherDatabase, sqlite.FileName)
 	}
 	release, err := sqlite.LockDir(location.Dir)
 	if err != nil {
@@ -86,7 +95,15 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 	if err != nil {
 		return nil, Dependencies{}, errors.Join(err, pg.Close())
 	}
-	deps := Dependencies{EventLog: db.Log(), Accounts: db.Accounts(), AuditStore: db.AuditLog(), KV: db.KVStore(), Documents: db.Documents(), Notes: db.Notes(), Mail: db.MailQueue()}
+	deps := Dependencies{
+		EventLog:   db.Log(),
+		Accounts:   db.Accounts(),
+		AuditStore: db.AuditLog(),
+		KV:         db.KVStore(),
+		Documents:  db.Documents(),
+		Notes:      db.Notes(),
+		Mail:       db.MailQueue(),
+	}
 	if location.VoteKeys != nil {
 		ballotStore := db.BallotStore(location.VoteKeys)
 		if err := ballotStore.WaitForKeys(ctx); err != nil {

@@ -176,7 +176,9 @@ func (f *DataDir) publishPeople(ctx context.Context, log *slog.Logger) error {
 	}
 	for id, p := range people.People {
 		if f.directory.HasIDConflict(id) {
-			log.Error("a person cannot sign in because their ID is used in another room; remove them and add them again with a PIN", "person", p.Name)
+			log.Error("a person cannot sign in because their ID is used in another room; remove them and add them again with a PIN",
+				"person", p.Name,
+			)
 		}
 	}
 	return nil

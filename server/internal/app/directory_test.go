@@ -59,7 +59,13 @@ func openTestRooms(t *testing.T, names ...string) (out []*testRoom) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = tools.Close() })
-	all := app.RoomStorageLocation{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}
+	all := app.RoomStorageLocation{
+		Dir:              filepath.Join(folder, "data"),
+		DatabaseURL:      url,
+		DocumentStoreURL: filepath.Join(folder, "files"),
+		DocumentTools:    tools,
+		Registry:         registry,
+	}
 	for i, name := range names {
 		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
@@ -121,7 +127,9 @@ func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 		t.Fatal("a room without clients is not idle")
 	}
 	dialer := websocket.Dialer{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
-	conn, resp, err := dialer.DialContext(t.Context(), "wss://"+room.address+"/v1/socket", http.Header{"Authorization": {"Bearer " + room.adminToken}})
+	conn, resp, err := dialer.DialContext(t.Context(), "wss://"+room.address+"/v1/socket", http.Header{
+		"Authorization": {"Bearer " + room.adminToken},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -178,7 +186,15 @@ func (h *testRoom) expectResponse(status int, code, token, method, path string, 
 func (h *testRoom) signIn(person string) string {
 	h.t.Helper()
 	var s protocol.Session
-	h.expectResponse(http.StatusCreated, "", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: testPIN, Device: protocol.Device{ID: "tablet-of-" + person}}, &s)
+	h.expectResponse(
+		http.StatusCreated,
+		"",
+		"",
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: person, PIN: testPIN, Device: protocol.Device{ID: "tablet-of-" + person}},
+		&s,
+	)
 	return s.Token
 }
 
@@ -190,7 +206,10 @@ func (h *testRoom) addGuest(home *testRoom, name, person string) {
 		h.expectResponse(http.StatusNoContent, "", h.adminToken, "PUT", "/v1/directory/"+person+"/request", roster.Person{}, nil)
 	}
 	home.expectResponse(http.StatusNoContent, "", token, "PUT", "/v1/room-requests/"+name, nil, nil)
-	h.waitUntil("the person is added", func() bool { status, _ := h.request(token, "GET", "/v1/me", nil, nil); return status == http.StatusOK })
+	h.waitUntil("the person is added", func() bool {
+		status, _ := h.request(token, "GET", "/v1/me", nil, nil)
+		return status == http.StatusOK
+	})
 }
 
 func (h *testRoom) waitUntil(what string, isDone func() bool) {
@@ -206,7 +225,15 @@ func TestPersonAgreesBeforeAnotherRoomAddsThem(t *testing.T) { // [H40a]
 	all := openTestRooms(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
+	a.expectResponse(
+		http.StatusCreated,
+		"",
+		a.adminToken,
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: lam, PIN: testPIN},
+		nil,
+	)
 	token := a.signIn("p-lam")
 	waitForRequests := func(count int) (list protocol.Meetings) {
 		a.waitUntil(fmt.Sprint("there are ", count, " requests"), func() bool {
@@ -216,7 +243,15 @@ func TestPersonAgreesBeforeAnotherRoomAddsThem(t *testing.T) { // [H40a]
 		})
 		return list
 	}
-	b.expectResponse(http.StatusConflict, "id_already_used", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam}, nil)
+	b.expectResponse(
+		http.StatusConflict,
+		"id_already_used",
+		b.adminToken,
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: lam},
+		nil,
+	)
 	a.expectResponse(http.StatusNoContent, "", token, "PUT", "/v1/room-requests/b", nil, nil) // consent in advance does not count
 	b.expectResponse(http.StatusNoContent, "", b.adminToken, "PUT", "/v1/directory/p-lam/request", roster.Person{}, nil)
 	for room, admin := range map[*testRoom]string{a: a.adminToken, b: b.adminToken} { // nobody else can agree
@@ -242,8 +277,24 @@ func TestPersonInTwoRooms(t *testing.T) {
 		t.Fatalf("the secretaries of two rooms are both %s", a.secretaryID)
 	}
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Order: 7}
-	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
-	b.expectResponse(http.StatusConflict, "id_already_used", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
+	a.expectResponse(
+		http.StatusCreated,
+		"",
+		a.adminToken,
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: lam, PIN: testPIN, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}},
+		nil,
+	)
+	b.expectResponse(
+		http.StatusConflict,
+		"id_already_used",
+		b.adminToken,
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: lam, PIN: "730591"},
+		nil,
+	)
 	token := a.signIn("p-lam")
 	b.expectResponse(http.StatusUnauthorized, protocol.CodeSignInRequired, token, "GET", "/v1/me", nil, nil)
 
@@ -290,14 +341,30 @@ func TestNoRoomReusesAnID(t *testing.T) {
 	all := openTestRooms(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
+	a.expectResponse(
+		http.StatusCreated,
+		"",
+		a.adminToken,
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: lam, PIN: testPIN},
+		nil,
+	)
 	for range 2 { // the same person may be added again
 		b.addGuest(a, "b", "p-lam")
 		b.expectResponse(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	}
 	a.expectResponse(http.StatusNoContent, "", a.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for _, h := range all {
-		h.expectResponse(http.StatusConflict, "id_already_used", h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
+		h.expectResponse(
+			http.StatusConflict,
+			"id_already_used",
+			h.adminToken,
+			"POST",
+			"/v1/people",
+			protocol.CreatePersonRequest{Person: lam, PIN: testPIN},
+			nil,
+		)
 	}
 	b.checkCannotAddPerson("p-lam", "lam")
 }
@@ -310,7 +377,15 @@ func (h *testRoom) checkCannotAddPerson(id roster.PersonID, name string) {
 	if len(found.People) > 0 {
 		h.t.Errorf("directory search: got %+v, want nobody", found.People)
 	}
-	h.expectResponse(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "PUT", "/v1/directory/"+string(id)+"/request", roster.Person{}, nil)
+	h.expectResponse(
+		http.StatusNotFound,
+		protocol.CodeNotFound,
+		h.adminToken,
+		"PUT",
+		"/v1/directory/"+string(id)+"/request",
+		roster.Person{},
+		nil,
+	)
 }
 
 // A person in an imported room has a person ID that another room already uses. Of these two people, the one who got the
@@ -334,7 +409,13 @@ func TestPersonIDConflict(t *testing.T) {
 		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
-		all := app.RoomStorageLocation{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}
+		all := app.RoomStorageLocation{
+			Dir:              filepath.Join(folder, "data"),
+			DatabaseURL:      url,
+			DocumentStoreURL: filepath.Join(folder, "files"),
+			DocumentTools:    tools,
+			Registry:         registry,
+		}
 		if b, err = all.ForRoom(name, nil); err != nil {
 			t.Fatal(err)
 		}
@@ -359,7 +440,15 @@ func TestPersonIDConflict(t *testing.T) {
 	h := &testRoom{t: t, address: address}
 	h.adminToken = h.signIn("nam-b")
 	const duplicateID = "tran-thu-van"
-	h.expectResponse(http.StatusUnauthorized, "wrong_pin", "", "POST", "/v1/sessions", protocol.SignInRequest{Person: duplicateID, PIN: testPIN, Device: protocol.Device{ID: "d"}}, nil)
+	h.expectResponse(
+		http.StatusUnauthorized,
+		"wrong_pin",
+		"",
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: duplicateID, PIN: testPIN, Device: protocol.Device{ID: "d"}},
+		nil,
+	)
 	h.expectResponse(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+duplicateID, nil, nil)
 	h.checkCannotAddPerson(duplicateID, "van")
 }
@@ -370,7 +459,15 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	all := openTestRooms(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
-	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN}, nil)
+	a.expectResponse(
+		http.StatusCreated,
+		"",
+		a.adminToken,
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: lam, PIN: testPIN},
+		nil,
+	)
 	b.addGuest(a, "b", "p-lam")
 	token := a.signIn("p-lam")
 	for i, command := range []string{
@@ -379,7 +476,15 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 		`{"kind":"item.add","data":{"id":"i-1","type":"other","details":{"title":"Báo cáo"}}}`,
 		`{"kind":"meeting.publish"}`,
 	} {
-		b.expectResponse(http.StatusOK, "", b.adminToken, "POST", "/v1/meetings/m-1/commands", protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(command)}, nil)
+		b.expectResponse(
+			http.StatusOK,
+			"",
+			b.adminToken,
+			"POST",
+			"/v1/meetings/m-1/commands",
+			protocol.CommandRequest{Client: "c", Command: fmt.Sprint("k", i), Body: json.RawMessage(command)},
+			nil,
+		)
 	}
 	var here, there protocol.Meetings
 	for len(here.OtherRooms) == 0 { // poll until the room sees the change
@@ -388,7 +493,9 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	var info protocol.RoomInfo
 	b.expectResponse(http.StatusOK, "", "", "GET", "/v1/room", nil, &info)
 	b.expectResponse(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &there)
-	want := []protocol.OtherRoomMeeting{{Room: protocol.OtherRoom{ID: info.Room, Name: "Phòng b", Port: 9102, Fingerprint: info.Fingerprint}, Meeting: there.Meetings[0]}}
+	want := []protocol.OtherRoomMeeting{
+		{Room: protocol.OtherRoom{ID: info.Room, Name: "Phòng b", Port: 9102, Fingerprint: info.Fingerprint}, Meeting: there.Meetings[0]},
+	}
 	if len(here.Meetings) > 0 || len(there.OtherRooms) > 0 || !reflect.DeepEqual(here.OtherRooms, want) {
 		t.Errorf("the participant sees\n%+v\nwant\n%+v", here, want)
 	}
@@ -420,7 +527,11 @@ func (h *testRoom) checkGuestIsReadOnly(guest roster.Person) {
 	path := "/v1/people/" + string(guest.ID)
 	renamed := guest
 	renamed.Name = "Người khác"
-	for what, body := range map[string]any{"": renamed, "/pin": protocol.ChangePINRequest{New: "730591"}, "/contact": roster.Contact{Phone: "0912345678"}} {
+	for what, body := range map[string]any{
+		"":         renamed,
+		"/pin":     protocol.ChangePINRequest{New: "730591"},
+		"/contact": roster.Contact{Phone: "0912345678"},
+	} {
 		status, value := h.request(h.adminToken, "PUT", path+what, body, nil)
 		if status != http.StatusForbidden || value.Code != protocol.CodeOtherRoom || value.What != "Phòng a" {
 			h.t.Errorf("PUT %s%s: %d %+v", path, what, status, value)
@@ -429,7 +540,15 @@ func (h *testRoom) checkGuestIsReadOnly(guest roster.Person) {
 	var devices protocol.Devices
 	h.expectResponse(http.StatusOK, "", h.adminToken, "GET", path+"/devices", nil, &devices)
 	for _, what := range []string{"", "/sign-in"} {
-		h.expectResponse(http.StatusForbidden, protocol.CodeOtherRoom, h.adminToken, "DELETE", path+"/devices/"+devices.Devices[0].ID+what, nil, nil)
+		h.expectResponse(
+			http.StatusForbidden,
+			protocol.CodeOtherRoom,
+			h.adminToken,
+			"DELETE",
+			path+"/devices/"+devices.Devices[0].ID+what,
+			nil,
+			nil,
+		)
 	}
 	guest.Order = 99
 	h.expectResponse(http.StatusOK, "", h.adminToken, "PUT", path, guest, nil)

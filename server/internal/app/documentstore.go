@@ -104,7 +104,13 @@ func countMissingDocuments(ctx context.Context, files document.BlobStore, hashes
 }
 
 // openDocumentStore opens the document store named by location. db is nil for a room in SQLite.
-func openDocumentStore(ctx context.Context, location RoomStorageLocation, db *postgres.DB, room string, log *slog.Logger) (document.BlobStore, error) {
+func openDocumentStore(
+	ctx context.Context,
+	location RoomStorageLocation,
+	db *postgres.DB,
+	room string,
+	log *slog.Logger,
+) (document.BlobStore, error) {
 	switch {
 	case location.Room.Schema != "" && location.DocumentStoreURL == "":
 		remote, err := db.Blobs(ctx)
@@ -138,7 +144,8 @@ func openLocalOrS3Store(ctx context.Context, location RoomStorageLocation, room 
 		}
 		return files, nil
 	case !known && checkDataDirHasNoDocuments(location.Dir) != nil:
-		return nil, fmt.Errorf("%w: in the local documents directory; copy its contents to the bucket and move the directory away", ErrDocumentStoreMismatch)
+		return nil, fmt.Errorf("%w: in the local documents directory; copy its contents to the bucket and move the directory away",
+			ErrDocumentStoreMismatch)
 	}
 	files, err := s3.Open(ctx, location.DocumentStoreURL, filepath.Join(location.Dir, "cache", "documents"), room, func(err error) error {
 		if !known && location.Room.Claim == nil { // a cluster room already exists and is only new to this node

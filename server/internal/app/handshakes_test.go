@@ -24,8 +24,14 @@ func newTestConn(t *testing.T, l handshakeLimiter) testConn {
 // startRead starts a read on the server side. The returned function reports whether the read has finished.
 func (c testConn) startRead() (finished func() bool) {
 	read := make(chan error, 1)
-	go func() { _, err := c.Read(make([]byte, 1)); read <- err }()
-	return func() bool { synctest.Wait(); return len(read) > 0 }
+	go func() {
+		_, err := c.Read(make([]byte, 1))
+		read <- err
+	}()
+	return func() bool {
+		synctest.Wait()
+		return len(read) > 0
+	}
 }
 
 // sendAndRead makes the peer send one byte and starts a read on the server side.

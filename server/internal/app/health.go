@@ -27,15 +27,24 @@ func (s *Server) doctorConfig() doctor.Config {
 	inner := &doctor.RunningServerState{
 		OfficeCapabilities: s.dataDir.documentTools.converter.Capabilities,
 		OCRCapabilities:    s.dataDir.documentTools.ocr.Capabilities(),
-		PingDB:             func(ctx context.Context) error { _, err := s.dataDir.db.RoomID(ctx); return err },
+		PingDB: func(ctx context.Context) error {
+			_, err := s.dataDir.db.RoomID(ctx)
+			return err
+		},
 		DamagedDocuments:   func() int { return len(s.dataDir.Documents.DamagedHashes()) },
 		LastPostgresBackup: s.dataDir.lastPostgresBackup(),
 		Mail:               s.mail,
 		HasRemoteClient:    s.hasRemoteClientConnected.Load,
 	}
 	c := doctor.Config{
-		DataDir: s.dataDir.Path, ListenAddr: s.listener.Addr().String(), HostNames: s.options.HostNames, CertFile: s.options.CertFile, AnnounceMDNS: s.options.AnnounceMDNS,
-		ProgramVersion: s.options.ProgramVersion, Live: inner, Now: time.Now,
+		DataDir:        s.dataDir.Path,
+		ListenAddr:     s.listener.Addr().String(),
+		HostNames:      s.options.HostNames,
+		CertFile:       s.options.CertFile,
+		AnnounceMDNS:   s.options.AnnounceMDNS,
+		ProgramVersion: s.options.ProgramVersion,
+		Live:           inner,
+		Now:            time.Now,
 	}
 	if i := s.certificateStore(); i != nil {
 		inner.InstitutionCert = func() (*x509.Certificate, bool) { return i.InstitutionCert(), i.Renews() }

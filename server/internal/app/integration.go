@@ -16,6 +16,13 @@ func (s *Services) OpenIntegrations(ctx context.Context, roomID string, log *slo
 		return nil, nil, err
 	}
 	source := &integration.EventSource{Registry: s.Registry, RoomID: roomID}
-	webhooks, err := webhook.Open(ctx, webhook.Config{KV: s.KV, Source: source, Client: webhook.NewClient(), Now: s.Clock.Now, IsClockInDoubt: s.Clock.IsInDoubt, Log: log})
+	webhooks, err := webhook.Open(ctx, webhook.Config{
+		KV:             s.KV,
+		Source:         source,
+		Client:         webhook.NewClient(),
+		Now:            s.Clock.Now,
+		IsClockInDoubt: s.Clock.IsInDoubt,
+		Log:            log,
+	})
 	return keys, webhooks, err
 }

@@ -58,7 +58,12 @@ func (f *DataDir) newLogChecker(location RoomStorageLocation, log *slog.Logger) 
 		}
 		return result.firstProblem(f.Registry.Now()), err
 	}
-	return &logChecker{verify: verify, isInSitting: f.Registry.HasActiveSitting, onChange: f.Registry.NotifyListChanged, log: log}
+	return &logChecker{
+		verify:      verify,
+		isInSitting: f.Registry.HasActiveSitting,
+		onChange:    f.Registry.NotifyListChanged,
+		log:         log,
+	}
 }
 
 // firstProblem describes the first difference that was found. It returns "" if there is none.
@@ -110,7 +115,9 @@ func (c *logChecker) check(ctx context.Context, yieldsToSitting bool) bool {
 		return false
 	}
 	if problem != "" {
-		c.log.Error("the stored data does not match the room's log; run phonghop-server verify-log, and see docs/admin/verify-log.md", "first", problem)
+		c.log.Error("the stored data does not match the room's log; run phonghop-server verify-log, and see docs/admin/verify-log.md",
+			"first", problem,
+		)
 	} else if err != nil {
 		c.log.Warn("cannot verify the room's log; the server will try again", "err", err)
 		return false

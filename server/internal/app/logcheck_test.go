@@ -16,18 +16,22 @@ func TestLogIsCheckedDailyOutsideSittings(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var inSitting, unreadable atomic.Bool
 		var finished atomic.Int64
-		c := &logChecker{isInSitting: inSitting.Load, log: slog.New(slog.DiscardHandler), verify: func(ctx context.Context) (string, error) {
-			if unreadable.Load() {
-				return "", errors.New("the database is down")
-			}
-			select {
-			case <-ctx.Done():
-				return "half a log", ctx.Err()
-			case <-time.After(time.Minute):
-				finished.Add(1)
-				return "", nil
-			}
-		}}
+		c := &logChecker{
+			isInSitting: inSitting.Load,
+			log:         slog.New(slog.DiscardHandler),
+			verify: func(ctx context.Context) (string, error) {
+				if unreadable.Load() {
+					return "", errors.New("the database is down")
+				}
+				select {
+				case <-ctx.Done():
+					return "half a log", ctx.Err()
+				case <-time.After(time.Minute):
+					finished.Add(1)
+					return "", nil
+				}
+			},
+		}
 		go c.run(t.Context())
 		after := func(d time.Duration, when string, want int64) {
 			t.Helper()

@@ -15,7 +15,10 @@ const roomNamePollInterval = 2 * time.Second
 // announceOverMDNS announces the room under its current name until ctx ends.
 func (s *Server) announceOverMDNS(ctx context.Context) {
 	warn := func(err error) {
-		s.options.Log.Warn("the room is not announced on the network; devices can still join by QR code or address", "err", err, "port", s.Port())
+		s.options.Log.Warn("the room is not announced on the network; devices can still join by QR code or address",
+			"err", err,
+			"port", s.Port(),
+		)
 	}
 	currentName := func() string {
 		name := []rune(s.dataDir.Registry.Roster().State().Name)
@@ -23,8 +26,11 @@ func (s *Server) announceOverMDNS(ctx context.Context) {
 	}
 	followRoomName(ctx, currentName, func(ctx context.Context, name string) {
 		service := discovery.Service{
-			ID: s.dataDir.RoomID, Name: name, Version: protocol.Version, Fingerprint: s.Fingerprint(),
-			Port: uint16(s.Port()), //nolint:gosec // a port has 16 bits
+			ID:          s.dataDir.RoomID,
+			Name:        name,
+			Version:     protocol.Version,
+			Fingerprint: s.Fingerprint(),
+			Port:        uint16(s.Port()), //nolint:gosec // a port has 16 bits
 		}
 		if err := discovery.Advertise(ctx, service, warn); err != nil {
 			warn(err)

@@ -55,7 +55,10 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer registry.Close()
-	err = errors.Join(registry.PrepareRoom(t.Context(), cluster.Room{Name: "old", Port: 9001}), registry.PrepareRoom(t.Context(), cluster.Room{Name: "other", Port: 9002}))
+	err = errors.Join(
+		registry.PrepareRoom(t.Context(), cluster.Room{Name: "old", Port: 9001}),
+		registry.PrepareRoom(t.Context(), cluster.Room{Name: "other", Port: 9002}),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +76,11 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	}
 	checkIntegrations(f)
 	now := takeRoomSnapshot(t, f, who.ID)
-	if now.roomID != was.roomID || now.key != was.key || now.searchHitCount == 0 || now.searchHitCount != was.searchHitCount || !reflect.DeepEqual(now.meetings, was.meetings) {
+	if now.roomID != was.roomID ||
+		now.key != was.key ||
+		now.searchHitCount == 0 ||
+		now.searchHitCount != was.searchHitCount ||
+		!reflect.DeepEqual(now.meetings, was.meetings) {
 		t.Errorf("the room was\n%+v\nand is\n%+v", was, now)
 	}
 	for i := range was.streams {
@@ -108,7 +115,10 @@ func addIntegrations(t *testing.T, f *app.DataDir, owner roster.PersonID) (check
 	}
 	accountErr := keys.Save(t.Context(), "a", protocol.ServiceAccountSettings{Name: "Lịch", Scopes: protocol.Scopes()}, owner)
 	_, key, keyErr := keys.IssueKey(t.Context(), "a")
-	_, webhookErr := webhooks.Save(t.Context(), "w", protocol.WebhookSettings{URL: "https://example.vn", Events: protocol.WebhookEventTypes()})
+	_, webhookErr := webhooks.Save(t.Context(), "w", protocol.WebhookSettings{
+		URL:    "https://example.vn",
+		Events: protocol.WebhookEventTypes(),
+	})
 	if err := errors.Join(accountErr, keyErr, webhookErr); err != nil {
 		t.Fatal(err)
 	}
@@ -151,7 +161,11 @@ func checkRepeatedMoveToPostgres(t *testing.T, folder, hash string, to app.RoomS
 			}
 		}
 	}
-	other, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: to.DatabaseURL, DocumentStoreURL: t.TempDir()}.ForRoom("other", nil)
+	other, err := app.RoomStorageLocation{
+		Dir:              t.TempDir(),
+		DatabaseURL:      to.DatabaseURL,
+		DocumentStoreURL: t.TempDir(),
+	}.ForRoom("other", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -195,7 +209,9 @@ func createMeeting(t *testing.T, dataDir *app.DataDir, creator roster.PersonID) 
 	t.Helper()
 	answer := make(chan engine.CommandResult, 1)
 	err := dataDir.Registry.Submit(t.Context(), "m", engine.Command{
-		Key: engine.CommandKey{PersonID: string(creator), ClientID: "c", CommandID: "1"}, Actor: meeting.Actor{Person: creator}, Payload: meeting.Create{Description: meeting.Description{Title: "Phiên họp tháng 12"}},
+		Key:      engine.CommandKey{PersonID: string(creator), ClientID: "c", CommandID: "1"},
+		Actor:    meeting.Actor{Person: creator},
+		Payload:  meeting.Create{Description: meeting.Description{Title: "Phiên họp tháng 12"}},
 		OnResult: func(r engine.CommandResult) { answer <- r },
 	})
 	if err != nil {
@@ -224,9 +240,16 @@ func addDocument(t *testing.T, folder string) (hash string) {
 	words := document.Text{RendererVersion: 1_000, Lines: []document.Line{{Words: []document.Word{{Text: "Ngân"}, {Text: "sách"}}}}}
 	store := db.Documents()
 	err = errors.Join(
-		store.PutDocument(t.Context(), document.Record{Hash: info.Hash, SizeBytes: info.SizeBytes, Info: document.Info{PageSizes: make([]document.Size, 2)}}),
-		store.PutUploader(t.Context(), info.Hash, "somebody"), store.PutOriginal(t.Context(), info.Hash, document.OriginalFile{Hash: info.Hash, Name: "a.docx", SizeBytes: 7}),
-		store.PutText(t.Context(), info.Hash, 1, words), store.PutText(t.Context(), info.Hash, 2, document.Text{RendererVersion: 1_000}), db.Close(),
+		store.PutDocument(t.Context(), document.Record{
+			Hash:      info.Hash,
+			SizeBytes: info.SizeBytes,
+			Info:      document.Info{PageSizes: make([]document.Size, 2)},
+		}),
+		store.PutUploader(t.Context(), info.Hash, "somebody"),
+		store.PutOriginal(t.Context(), info.Hash, document.OriginalFile{Hash: info.Hash, Name: "a.docx", SizeBytes: 7}),
+		store.PutText(t.Context(), info.Hash, 1, words),
+		store.PutText(t.Context(), info.Hash, 2, document.Text{RendererVersion: 1_000}),
+		db.Close(),
 	)
 	if err != nil {
 		t.Fatal(err)

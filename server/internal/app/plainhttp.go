@@ -27,7 +27,9 @@ func (s *Server) listenPlainHTTP(ctx context.Context) (err error) {
 		return fmt.Errorf("listen for plain HTTP on %s: %w", s.options.PlainHTTPAddr, err)
 	}
 	if s.plainHTTP != nil {
-		s.options.Log.Warn("also serving plain HTTP: anyone on this network can read all traffic, including PINs", "at", s.plainHTTP.listener.Addr().String())
+		s.options.Log.Warn("also serving plain HTTP: anyone on this network can read all traffic, including PINs",
+			"at", s.plainHTTP.listener.Addr().String(),
+		)
 	}
 	if s.metrics, err = s.newPlainServer(ctx, s.options.MetricsAddr, s.web.Metrics()); err != nil {
 		err = fmt.Errorf("serve metrics on %s: %w", s.options.MetricsAddr, err)
@@ -51,9 +53,13 @@ func (s *Server) listenACME(ctx context.Context) {
 	}
 	room := "https://" + net.JoinHostPort(s.options.ACME.HostName, strconv.Itoa(s.Port())) + "/"
 	var err error
-	s.acme, err = s.newPlainServer(ctx, s.options.ACMEListenAddr, s.acmeRenewer.HTTPHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.Redirect(w, r, room, http.StatusTemporaryRedirect)
-	})))
+	s.acme, err = s.newPlainServer(
+		ctx,
+		s.options.ACMEListenAddr,
+		s.acmeRenewer.HTTPHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			http.Redirect(w, r, room, http.StatusTemporaryRedirect)
+		})),
+	)
 	if err != nil {
 		s.options.Log.Warn("cannot listen for ACME HTTP challenges; the CA must reach the room on port 443", "err", err)
 	}

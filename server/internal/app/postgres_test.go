@@ -53,7 +53,10 @@ func TestRoomInPostgreSQL(t *testing.T) {
 		}
 	}
 	mustClose(t, f)
-	for name, at := range map[string]app.RoomStorageLocation{"the folder alone": {Dir: folder}, "another database": {Dir: folder, DatabaseURL: other}} {
+	for name, at := range map[string]app.RoomStorageLocation{
+		"the folder alone": {Dir: folder},
+		"another database": {Dir: folder, DatabaseURL: other},
+	} {
 		if f, err := open(at); !errors.Is(err, postgres.ErrDataDirOfOtherDatabase) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
@@ -73,7 +76,11 @@ func TestRoomOpensWithoutDocumentStore(t *testing.T) {
 	store := s3test.New(t)
 	folder := t.TempDir()
 	store.SetUnavailable(true)
-	at, err := app.RoomStorageLocation{Dir: folder, DatabaseURL: url, DocumentStoreURL: store.Address}.ForRoom("xa_1", pgtest.AcquireRoom(t, url, "xa_1"))
+	at, err := app.RoomStorageLocation{
+		Dir:              folder,
+		DatabaseURL:      url,
+		DocumentStoreURL: store.Address,
+	}.ForRoom("xa_1", pgtest.AcquireRoom(t, url, "xa_1"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,9 +106,20 @@ func openRoomOnNewNode(t *testing.T, url, name string) (room *app.DataDir, folde
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
-	go func() { keys.Run(ctx); close(ended) }()
-	t.Cleanup(func() { cancel(); <-ended })
-	at, err := app.RoomStorageLocation{Dir: folder, DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "documents"), VoteKeys: keys}.ForRoom(name, pgtest.AcquireRoom(t, url, name))
+	go func() {
+		keys.Run(ctx)
+		close(ended)
+	}()
+	t.Cleanup(func() {
+		cancel()
+		<-ended
+	})
+	at, err := app.RoomStorageLocation{
+		Dir:              folder,
+		DatabaseURL:      url,
+		DocumentStoreURL: filepath.Join(folder, "documents"),
+		VoteKeys:         keys,
+	}.ForRoom(name, pgtest.AcquireRoom(t, url, name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -199,7 +217,11 @@ func TestMoveToPostgresCopiesSecretVotes(t *testing.T) {
 		}
 	}
 	mustClose(t, f)
-	to, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url, DocumentStoreURL: t.TempDir()}.ForRoom("moved", pgtest.AcquireRoom(t, url, "moved"))
+	to, err := app.RoomStorageLocation{
+		Dir:              t.TempDir(),
+		DatabaseURL:      url,
+		DocumentStoreURL: t.TempDir(),
+	}.ForRoom("moved", pgtest.AcquireRoom(t, url, "moved"))
 	if err == nil {
 		err = os.MkdirAll(to.DocumentStoreURL, 0o700)
 	}

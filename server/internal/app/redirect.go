@@ -70,7 +70,15 @@ func (c *httpDetectingConn) servePlainHTTP(request io.Reader) {
 	r.RemoteAddr = c.RemoteAddr().String()
 	a := &bufferedResponse{header: http.Header{}, status: http.StatusOK}
 	c.handler.ServeHTTP(a, r.WithContext(context.WithValue(r.Context(), http.LocalAddrContextKey, c.LocalAddr())))
-	resp := http.Response{StatusCode: a.status, ProtoMajor: 1, ProtoMinor: 1, Header: a.header, Body: io.NopCloser(&a.body), ContentLength: int64(a.body.Len()), Close: true}
+	resp := http.Response{
+		StatusCode:    a.status,
+		ProtoMajor:    1,
+		ProtoMinor:    1,
+		Header:        a.header,
+		Body:          io.NopCloser(&a.body),
+		ContentLength: int64(a.body.Len()),
+		Close:         true,
+	}
 	_ = resp.Write(c.Conn)
 }
 
@@ -100,5 +108,9 @@ func redirectToHTTPS(c net.Conn, r *http.Request) {
 	}
 	// Use the temporary redirect 307, not the permanent redirect 308. Browsers cache a permanent redirect, which would
 	// become wrong if the operator later reconfigures the port.
-	_, _ = fmt.Fprintf(c, "HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nCache-Control: no-store\r\nContent-Length: 0\r\nConnection: close\r\n\r\n", to)
+	_, _ = fmt.Fprintf(
+		c,
+		"HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nCache-Control: no-store\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",
+		to,
+	)
 }

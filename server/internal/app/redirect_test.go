@@ -39,7 +39,13 @@ func TestPlainHTTPIsRedirected(t *testing.T) {
 
 func TestHelpIsServedWithoutTLS(t *testing.T) {
 	s := newTestServer(t)
-	for path, want := range map[string]string{"/help": "http", "/phonghop.mobileconfig": "http", "/authority.pem": "http", "/help/more": "https", "/": "https"} {
+	for path, want := range map[string]string{
+		"/help":                  "http",
+		"/phonghop.mobileconfig": "http",
+		"/authority.pem":         "http",
+		"/help/more":             "https",
+		"/":                      "https",
+	} {
 		resp, err := s.Client().Get(strings.Replace(s.URL, "https://", "http://", 1) + path)
 		if err != nil {
 			t.Fatal(err)

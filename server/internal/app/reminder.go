@@ -13,7 +13,15 @@ import (
 // Another calls the webhook, if a webhook is configured.
 func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
 	by := func(name string, notifier reminder.Notifier) {
-		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: notifierThatAddsRoomID{notifier, f.RoomID}, Name: name, Now: f.Clock.Now, IsPaused: f.Clock.IsInDoubt, Log: log})
+		out = append(out, &reminder.Service{
+			Tasks:    f.Registry.Tasks(),
+			Settings: f.db,
+			Notifier: notifierThatAddsRoomID{notifier, f.RoomID},
+			Name:     name,
+			Now:      f.Clock.Now,
+			IsPaused: f.Clock.IsInDoubt,
+			Log:      log,
+		})
 	}
 	by("", reminder.EmailNotifier{Queue: reminderMailQueue{mailQueue}, Roster: f.Registry.Roster().State})
 	if hook != nil {

@@ -49,7 +49,9 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 		notifiers = append(notifiers, f.newReminderServices(mailqueue.New(mailqueue.Config{Store: f.Mail}), hook, log)[1].Notifier)
 	}
 	m := reminder.MorningBatch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t": {}}}
-	m.Digests = []task.ReminderDigest{{To: "tran-thu-van", Reminders: []task.Reminder{{To: "tran-thu-van", Task: "t", Reason: task.DueToday}}}}
+	m.Digests = []task.ReminderDigest{
+		{To: "tran-thu-van", Reminders: []task.Reminder{{To: "tran-thu-van", Task: "t", Reason: task.DueToday}}},
+	}
 	for _, notifier := range notifiers {
 		if err := notifier.Remind(t.Context(), m); err != nil {
 			t.Fatal(err)

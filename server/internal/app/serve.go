@@ -122,8 +122,18 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	reg := s.newMetrics()
 	dataDir.setUpMaintenance(reg, options.Backups)
 	roomName := func() string { return dataDir.Registry.Roster().State().Name }
-	s.mail = mailqueue.New(mailqueue.Config{Store: dataDir.Mail, KV: dataDir.KV, Fixed: options.MailServer, From: options.MailFrom, RoomName: roomName,
-		RoomURL: s.urlForEmails, Now: dataDir.Clock.Now, IsClockInDoubt: dataDir.Clock.IsInDoubt, Hold: dataDir.Restore, Log: options.Log})
+	s.mail = mailqueue.New(mailqueue.Config{
+		Store:          dataDir.Mail,
+		KV:             dataDir.KV,
+		Fixed:          options.MailServer,
+		From:           options.MailFrom,
+		RoomName:       roomName,
+		RoomURL:        s.urlForEmails,
+		Now:            dataDir.Clock.Now,
+		IsClockInDoubt: dataDir.Clock.IsInDoubt,
+		Hold:           dataDir.Restore,
+		Log:            options.Log,
+	})
 	if err := s.mail.LoadSettings(ctx); err != nil {
 		return nil, err
 	}
@@ -133,19 +143,28 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, err
 	}
 	handler := dataDir.withServices(web.Config{
-		Mail: s.mail, ProgramVersion: options.ProgramVersion, Directory: s.clusterDirectoryForAPI(),
-		Fingerprint: s.tlsIdentity.Fingerprint(), FingerprintCode: s.tlsIdentity.ShortFingerprint(), CACertPEM: s.tlsIdentity.CertificatePEM(), AdvertisedAddress: s.advertisedAddress,
-		WebClient: client, PlainHTTPEnabled: options.PlainHTTPAddr != "", Log: options.Log, Metrics: reg, Gatherer: reg,
-		Statistics:     s.statistics,
-		Certificates:   s.certificateStore(),
-		FallbackAddr:   options.FallbackAddr,
-		TrustedProxies: options.TrustedProxies,
-		Lease:          options.Cluster.Lease,
-		IsMisdirected:  options.Cluster.IsMisdirected,
-		Recovery:       recoverySheetProvider{dataDir},
-		CheckHealth:    s.runHealthChecks,
-		Alerts:         func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(dataDir.Clock.Now()) },
-		RecentLogs:     func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
+		Mail:              s.mail,
+		ProgramVersion:    options.ProgramVersion,
+		Directory:         s.clusterDirectoryForAPI(),
+		Fingerprint:       s.tlsIdentity.Fingerprint(),
+		FingerprintCode:   s.tlsIdentity.ShortFingerprint(),
+		CACertPEM:         s.tlsIdentity.CertificatePEM(),
+		AdvertisedAddress: s.advertisedAddress,
+		WebClient:         client,
+		PlainHTTPEnabled:  options.PlainHTTPAddr != "",
+		Log:               options.Log,
+		Metrics:           reg,
+		Gatherer:          reg,
+		Statistics:        s.statistics,
+		Certificates:      s.certificateStore(),
+		FallbackAddr:      options.FallbackAddr,
+		TrustedProxies:    options.TrustedProxies,
+		Lease:             options.Cluster.Lease,
+		IsMisdirected:     options.Cluster.IsMisdirected,
+		Recovery:          recoverySheetProvider{dataDir},
+		CheckHealth:       s.runHealthChecks,
+		Alerts:            func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(dataDir.Clock.Now()) },
+		RecentLogs:        func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
 	})
 	handler.Backups = s.backupsForAPI()
 	handler.LastPostgresBackup = dataDir.lastPostgresBackup()
@@ -212,7 +231,8 @@ func (s *Server) newMetrics() *prometheus.Registry {
 	reg := prometheus.NewRegistry()
 	reg.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	reg.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
-		Name: "phonghop_events_total", Help: "Number of events committed to the log.",
+		Name: "phonghop_events_total",
+		Help: "Number of events committed to the log.",
 	}, func() float64 { return float64(s.dataDir.Stats.CommittedEvents.Load()) }))
 	s.registerCertificateMetrics(reg)
 	return reg
@@ -254,7 +274,9 @@ func (s *Server) loadTLSIdentity() (err error) {
 		s.tlsIdentity, err = pki.LoadFileCertificate(s.options.CertFile, s.options.KeyFile)
 	} else {
 		var names []string
-		names, err = pki.LocalNames(slices.Concat(s.options.HostNames, s.options.Cluster.hosts(), []string{discovery.HostName(s.dataDir.RoomID)})...)
+		names, err = pki.LocalNames(slices.Concat(s.options.HostNames, s.options.Cluster.hosts(), []string{
+			discovery.HostName(s.dataDir.RoomID),
+		})...)
 		if err != nil {
 			return err
 		}

@@ -117,8 +117,14 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		return nil, err
 	}
 	docs, err := document.New(document.Config{
-		Store: deps.Documents, Blobs: deps.Blobs, Renderer: deps.Renderer, Converter: deps.Converter, Log: deps.Logger, CacheDir: deps.ImageCacheDir,
-		Recognizer: deps.Recognizer, Trust: trust.NewStore(deps.KV, deps.TrustDir),
+		Store:      deps.Documents,
+		Blobs:      deps.Blobs,
+		Renderer:   deps.Renderer,
+		Converter:  deps.Converter,
+		Log:        deps.Logger,
+		CacheDir:   deps.ImageCacheDir,
+		Recognizer: deps.Recognizer,
+		Trust:      trust.NewStore(deps.KV, deps.TrustDir),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("open the documents: %w", err)
@@ -135,9 +141,18 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	}
 	stats := &engine.Stats{}
 	box := ballotbox.Open(deps.Ballots)
-	registry, err := engine.Open(ctx, engine.Options{Log: deps.EventLog, Files: documentFileStore{docs}, BallotBox: box, Clock: clock, PrepareFrame: ws.PrepareMessage, Stats: stats,
-		IsIndependentLAN: lan.IsActive, LastSerial: restored.LastSerial, SecretSeries: restored.SecretSeries(),
-		Observer: changes.Recorder{Log: auditLog}})
+	registry, err := engine.Open(ctx, engine.Options{
+		Log:              deps.EventLog,
+		Files:            documentFileStore{docs},
+		BallotBox:        box,
+		Clock:            clock,
+		PrepareFrame:     ws.PrepareMessage,
+		Stats:            stats,
+		IsIndependentLAN: lan.IsActive,
+		LastSerial:       restored.LastSerial,
+		SecretSeries:     restored.SecretSeries(),
+		Observer:         changes.Recorder{Log: auditLog},
+	})
 	if err != nil {
 		box.Close()
 		lan.Close()
@@ -145,10 +160,40 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	}
 	auditLog.NameOf = func(id string) string { return registry.Roster().State().People[roster.PersonID(id)].Name }
 	auditLog.OnAlert = registry.NotifyListChanged
-	notes := privatenotes.New(privatenotes.Config{Store: deps.Notes, Meetings: registry, Epoch: registry.Epoch(), Now: deps.Now, Log: deps.Logger})
-	eraser := erasure.New(erasure.Config{Registry: registry, Documents: docs, KV: deps.KV, Notes: deps.Notes, Mail: deps.Mail, AuditLog: auditLog, Now: deps.Now, Log: auditLog.Logger})
-	s := &Services{Clock: clock, Registry: registry, Accounts: accounts, Approvals: approvals, AuditLog: auditLog, KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats,
-		Erasure: eraser, Installers: installers.NewStore(deps.KV, deps.Blobs, deps.DataDir), Restore: restored, directory: deps.Directory}
+	notes := privatenotes.New(privatenotes.Config{
+		Store:    deps.Notes,
+		Meetings: registry,
+		Epoch:    registry.Epoch(),
+		Now:      deps.Now,
+		Log:      deps.Logger,
+	})
+	eraser := erasure.New(erasure.Config{
+		Registry:  registry,
+		Documents: docs,
+		KV:        deps.KV,
+		Notes:     deps.Notes,
+		Mail:      deps.Mail,
+		AuditLog:  auditLog,
+		Now:       deps.Now,
+		Log:       auditLog.Logger,
+	})
+	s := &Services{
+		Clock:      clock,
+		Registry:   registry,
+		Accounts:   accounts,
+		Approvals:  approvals,
+		AuditLog:   auditLog,
+		KV:         deps.KV,
+		Documents:  docs,
+		Notes:      notes,
+		Ballots:    box,
+		Mail:       deps.Mail,
+		Stats:      stats,
+		Erasure:    eraser,
+		Installers: installers.NewStore(deps.KV, deps.Blobs, deps.DataDir),
+		Restore:    restored,
+		directory:  deps.Directory,
+	}
 	s.Confidential = confidential.New(registry, docs, deps.KV, lan, deps.Now)
 	if err := s.Confidential.LoadDeliveries(ctx); err != nil {
 		return nil, errors.Join(err, s.Close())

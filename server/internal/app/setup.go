@@ -81,7 +81,9 @@ func personIDFromName(name string) roster.PersonID {
 		plain = ""
 	}
 	plain = strings.NewReplacer("đ", "d", "Đ", "d").Replace(plain)
-	words := strings.FieldsFunc(strings.ToLower(plain), func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	words := strings.FieldsFunc(strings.ToLower(plain), func(r rune) bool {
+		return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	})
 	id := strings.Join(words, "-")
 	if len(id) > text.MaxID {
 		id = id[:text.MaxID]

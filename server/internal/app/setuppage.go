@@ -27,10 +27,14 @@ func RunSetupPage(ctx context.Context, dataDir *DataDir, options Options, onRead
 	if s.listener, err = lc.Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", port)); err != nil {
 		return fmt.Errorf("listen for the setup page: %w", err)
 	}
-	first := &pages.Setup{Code: s.Fingerprint().ShortCode(), Recovery: recoverySheetProvider{dataDir}, CreateRoom: func(ctx context.Context, room, secretary, pin string) error {
-		_, err := dataDir.CreateRoom(ctx, RoomSetup{RoomName: room, SecretaryName: secretary, PIN: pin})
-		return err
-	}}
+	first := &pages.Setup{
+		Code:     s.Fingerprint().ShortCode(),
+		Recovery: recoverySheetProvider{dataDir},
+		CreateRoom: func(ctx context.Context, room, secretary, pin string) error {
+			_, err := dataDir.CreateRoom(ctx, RoomSetup{RoomName: room, SecretaryName: secretary, PIN: pin})
+			return err
+		},
+	}
 	bindIP := net.ParseIP(host)
 	if bindIP.IsUnspecified() {
 		bindIP = nil

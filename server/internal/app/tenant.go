@@ -15,7 +15,9 @@ import (
 )
 
 // ErrInvalidDocumentStore means that Location.DocumentStoreURL is not a location that all nodes can share.
-var ErrInvalidDocumentStore = errors.New("--files must be s3://BUCKET or an absolute path such as /srv/share; omit it to store documents in the database")
+var ErrInvalidDocumentStore = errors.New(
+	"--files must be s3://BUCKET or an absolute path such as /srv/share; omit it to store documents in the database",
+)
 
 // ForRoom returns the storage location of one room of a cluster: its database schema, its document directory or prefix,
 // and a local cache directory. The claim argument is the registry entry that gives this node the right to serve the

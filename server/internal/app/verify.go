@@ -58,18 +58,28 @@ func verifyDatabase(ctx context.Context, location RoomStorageLocation, room stri
 		if out.Report, err = verifylog.Verify(view); err != nil {
 			return err
 		}
-		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{sqlcommon.SettingRoomID, documentStoreSettingName}, func(scan codec.ScanFunc) error {
-			var name, value string
-			err := scan(&name, &value)
-			settings[name] = value
-			return err
-		})
+		return view.Query(
+			`SELECT name, value FROM setting WHERE name IN ($1, $2)`,
+			[]any{sqlcommon.SettingRoomID, documentStoreSettingName},
+			func(scan codec.ScanFunc) error {
+				var name, value string
+				err := scan(&name, &value)
+				settings[name] = value
+				return err
+			},
+		)
 	}
 	out.HashChainReports, err = verifyChains(ctx, location, room, knownHeads, inspect)
 	return out, settings, err
 }
 
-func verifyChains(ctx context.Context, location RoomStorageLocation, room string, knownHeads []string, inspect func(codec.View) error) (codec.HashChainReports, error) {
+func verifyChains(
+	ctx context.Context,
+	location RoomStorageLocation,
+	room string,
+	knownHeads []string,
+	inspect func(codec.View) error,
+) (codec.HashChainReports, error) {
 	if location.DatabaseURL != "" {
 		return postgres.VerifyChains(ctx, location.DatabaseURL, room, knownHeads, inspect)
 	}
@@ -98,7 +108,13 @@ func VerifyExport(ctx context.Context, location RoomStorageLocation, room, file 
 
 // verifyDocumentFiles verifies the room's document files. It locates the files in the same way as openDocumentStore,
 // but writes nothing to the server's folders.
-func verifyDocumentFiles(ctx context.Context, location RoomStorageLocation, room string, settings map[string]string, report *verifylog.Report) (err error) {
+func verifyDocumentFiles(
+	ctx context.Context,
+	location RoomStorageLocation,
+	room string,
+	settings map[string]string,
+	report *verifylog.Report,
+) (err error) {
 	if room != "" {
 		if location, err = location.ForRoom(room, nil); err != nil {
 			return err

@@ -106,7 +106,8 @@ func (t Timeouts) Validate() error {
 	case t.Lease > maxLeaseDuration:
 		return fmt.Errorf("the lease (%s) must be at most %s", t.Lease, maxLeaseDuration)
 	case t.Lease < t.Request || t.Lease-t.Request < t.Heartbeat:
-		return fmt.Errorf("the lease (%s) must be at least the heartbeat interval (%s) plus the timeout (%s)", t.Lease, t.Heartbeat, t.Request)
+		return fmt.Errorf("the lease (%s) must be at least the heartbeat interval (%s) plus the timeout (%s)",
+			t.Lease, t.Heartbeat, t.Request)
 	}
 	return nil
 }

@@ -19,7 +19,11 @@ type simulatedNodeGroup struct {
 }
 
 func newSimulatedNodeGroup(nodes, rooms int) *simulatedNodeGroup {
-	c := &simulatedNodeGroup{now: time.Date(2026, 12, 24, 8, 0, 0, 0, time.UTC), detectors: map[string]*failureDetector{}, heartbeatCountByNode: map[string]int64{}}
+	c := &simulatedNodeGroup{
+		now:                  time.Date(2026, 12, 24, 8, 0, 0, 0, time.UTC),
+		detectors:            map[string]*failureDetector{},
+		heartbeatCountByNode: map[string]int64{},
+	}
 	for i := range rooms {
 		c.view.Rooms = append(c.view.Rooms, Room{Name: fmt.Sprint("r", i)})
 	}
@@ -48,7 +52,12 @@ func (c *simulatedNodeGroup) kill(node int) {
 
 func (c *simulatedNodeGroup) heartbeat(id string) {
 	c.heartbeatCountByNode[id]++
-	s := Member{Address: addressOf(id), RunID: id[len(addressOf(id))+1:], HeartbeatCount: c.heartbeatCountByNode[id], LeaseDuration: testTimeouts.Lease}
+	s := Member{
+		Address:        addressOf(id),
+		RunID:          id[len(addressOf(id))+1:],
+		HeartbeatCount: c.heartbeatCountByNode[id],
+		LeaseDuration:  testTimeouts.Lease,
+	}
 	for i, o := range c.view.Members {
 		if o.Address == s.Address {
 			c.view.Members[i] = s

@@ -66,7 +66,9 @@ func (n *Node) dialPeer(ctx context.Context, address string, client net.Conn, re
 
 func writeProxyHeader(secret string, client, peer net.Conn, request string) error {
 	h := proxyproto.HeaderProxyFromAddrs(2, client.RemoteAddr(), client.LocalAddr())
-	if err := h.SetTLVs([]proxyproto.TLV{{Type: requestTLVType, Value: signPeerRequest(secret, request, client.RemoteAddr())}}); err != nil {
+	if err := h.SetTLVs([]proxyproto.TLV{
+		{Type: requestTLVType, Value: signPeerRequest(secret, request, client.RemoteAddr())},
+	}); err != nil {
 		return err
 	}
 	_, err := h.WriteTo(peer)

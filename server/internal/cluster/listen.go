@@ -30,7 +30,12 @@ func (n *Node) updateRoutes(ctx context.Context, detector *failureDetector, room
 	for _, room := range rooms {
 		r := n.routeByRoom[room.Name]
 		if r == nil {
-			r = &route{room: room.Name, dial: n.dialPeer, target: routeTarget{relayAddr: n.relayAddr}, targetChanged: make(chan struct{})}
+			r = &route{
+				room:          room.Name,
+				dial:          n.dialPeer,
+				target:        routeTarget{relayAddr: n.relayAddr},
+				targetChanged: make(chan struct{}),
+			}
 		}
 		routes[room.Name] = r
 		if room.Port != 0 {

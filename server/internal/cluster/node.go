@@ -71,10 +71,15 @@ type Node struct {
 // New returns a Node that does nothing until Run is called.
 func New(c Config) *Node {
 	return &Node{
-		Config: c, dial: dialTCP, self: Member{Address: c.Address, RunID: rand.Text(), LeaseDuration: c.Timeouts.Lease},
-		newestSnapshot: make(chan RegistrySnapshot, 1), heartbeatDone: make(chan struct{}),
-		listenerByPort: map[int]net.Listener{}, listenRetryTimeByPort: map[int]time.Time{},
-		tenantByRoom: map[string]*tenant{}, openRetryTimeByRoom: map[string]time.Time{},
+		Config:                c,
+		dial:                  dialTCP,
+		self:                  Member{Address: c.Address, RunID: rand.Text(), LeaseDuration: c.Timeouts.Lease},
+		newestSnapshot:        make(chan RegistrySnapshot, 1),
+		heartbeatDone:         make(chan struct{}),
+		listenerByPort:        map[int]net.Listener{},
+		listenRetryTimeByPort: map[int]time.Time{},
+		tenantByRoom:          map[string]*tenant{},
+		openRetryTimeByRoom:   map[string]time.Time{},
 	}
 }
 
@@ -139,7 +144,9 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 			n.stopAllTenants()
 			return err
 		case err != nil && !failing:
-			n.Log.Warn("cluster heartbeat failed; when the lease expires, this node serves only documents until the database is back", "err", err)
+			n.Log.Warn("cluster heartbeat failed; when the lease expires, this node serves only documents until the database is back",
+				"err", err,
+			)
 		case err == nil && failing:
 			n.Log.Info("cluster heartbeat succeeds again")
 		}
@@ -149,7 +156,10 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 		case <-shutdown:
 			shutdown = nil
 			self.IsShuttingDown = true
-			go func() { n.stopAllTenants(); close(drained) }()
+			go func() {
+				n.stopAllTenants()
+				close(drained)
+			}()
 		case <-drained:
 			n.deregister(ctx)
 			return nil

@@ -25,7 +25,9 @@ func TestNodesShareRoomsAndForward(t *testing.T) {
 		}
 		for room := range 7 {
 			servedBy := s.connect(1, room).addressOfServingNode()
-			if servedBy == "" || s.connect(2, room).addressOfServingNode() != servedBy || s.connect(3, room).addressOfServingNode() != servedBy {
+			if servedBy == "" ||
+				s.connect(2, room).addressOfServingNode() != servedBy ||
+				s.connect(3, room).addressOfServingNode() != servedBy {
 				t.Errorf("room %d does not have one owner", room)
 			}
 		}

@@ -61,7 +61,9 @@ func (n *Node) setRelayPeer(peer string) {
 	if peer == "" {
 		return
 	}
-	n.Log.Error("this node cannot reach the database, but another node can; relaying clients to it. Check this node's network", "peer", peer)
+	n.Log.Error("this node cannot reach the database, but another node can; relaying clients to it. Check this node's network",
+		"peer", peer,
+	)
 	for _, t := range n.tenantByRoom {
 		t.listener.conns.closeAll()
 	}

@@ -107,7 +107,10 @@ func (r *route) deliverConn(ctx context.Context, c net.Conn, source connSource) 
 // unreachable peer never closes its side.
 func (r *route) forward(c, upstream net.Conn, source connSource, peer string) {
 	done := make(chan struct{})
-	go func() { copyBothWays(c, upstream); close(done) }()
+	go func() {
+		copyBothWays(c, upstream)
+		close(done)
+	}()
 	for {
 		t, changed := r.currentTarget()
 		if nextHop, _ := t.nextHop(source); nextHop != peer {

@@ -106,7 +106,10 @@ type simRegistry struct {
 func (r *simRegistry) pause() (resume func()) {
 	until := make(chan struct{})
 	r.paused.Store(&until)
-	return sync.OnceFunc(func() { r.paused.Store(nil); close(until) })
+	return sync.OnceFunc(func() {
+		r.paused.Store(nil)
+		close(until)
+	})
 }
 
 func (r *simRegistry) call(ctx context.Context, f func(*RegistrySnapshot)) error {
@@ -148,7 +151,9 @@ func (r *simRegistry) Heartbeat(ctx context.Context, m Member) (out RegistrySnap
 
 func (r *simRegistry) Acquire(ctx context.Context, room Room, lastSeen, owner Member) (ok bool, err error) {
 	err = r.call(ctx, func(v *RegistrySnapshot) {
-		if slices.ContainsFunc(v.Members, func(m Member) bool { return m.ID() == lastSeen.ID() && m.HeartbeatCount != lastSeen.HeartbeatCount }) {
+		if slices.ContainsFunc(v.Members, func(m Member) bool {
+			return m.ID() == lastSeen.ID() && m.HeartbeatCount != lastSeen.HeartbeatCount
+		}) {
 			return
 		}
 		for i, o := range v.Rooms {
@@ -196,7 +201,10 @@ func (l *simListener) Accept() (net.Conn, error) {
 	}
 }
 
-func (l *simListener) Close() error   { l.once.Do(func() { close(l.closed) }); return nil }
+func (l *simListener) Close() error {
+	l.once.Do(func() { close(l.closed) })
+	return nil
+}
 func (l *simListener) Addr() net.Addr { return tcpAddr(l.address) }
 
 func tcpAddr(address string) net.Addr {
@@ -259,9 +267,17 @@ func (s *simCluster) start(number int, options ...func(*simNode)) *simNode {
 		o(n)
 	}
 	n.Node = New(Config{
-		Registry: n.registry, Timeouts: n.timeouts, PeerListener: s.listen(ip + ":7"), Address: ip + ":7", Log: slog.New(slog.DiscardHandler),
-		SharedPort: sharedPort, OpenTenant: n.open,
-		ServeUnknownHost: func(c net.Conn, _ string) { _, _ = fmt.Fprintln(c, "unknown"); _ = c.Close() },
+		Registry:     n.registry,
+		Timeouts:     n.timeouts,
+		PeerListener: s.listen(ip + ":7"),
+		Address:      ip + ":7",
+		Log:          slog.New(slog.DiscardHandler),
+		SharedPort:   sharedPort,
+		OpenTenant:   n.open,
+		ServeUnknownHost: func(c net.Conn, _ string) {
+			_, _ = fmt.Fprintln(c, "unknown")
+			_ = c.Close()
+		},
 		Listen: func(_ context.Context, port int) (net.Listener, error) {
 			return s.listen(net.JoinHostPort(ip, strconv.Itoa(port))), nil
 		},

@@ -68,7 +68,9 @@ func (n *Node) updatePeers(detector *failureDetector, v RegistrySnapshot) {
 func (n *Node) acquireRoom(ctx context.Context, r Room, lastSeen Member) error {
 	n.mu.Lock()
 	isOpen := n.tenantByRoom[r.Name] != nil
-	canOpen := n.listenerByPort[cmp.Or(r.Port, n.SharedPort)] != nil && !n.isShuttingDown && !time.Now().Before(n.openRetryTimeByRoom[r.Name])
+	canOpen := n.listenerByPort[cmp.Or(r.Port, n.SharedPort)] != nil &&
+		!n.isShuttingDown &&
+		!time.Now().Before(n.openRetryTimeByRoom[r.Name])
 	// Compute the lease's end from this node's last heartbeat, not from the time of acquisition, because the other
 	// nodes compute it that way.
 	until := n.Timeouts.leaseExpiry(n.lastHeartbeat)
@@ -111,8 +113,12 @@ func (n *Node) startTenant(ctx context.Context, r Room, expiresAt time.Time) boo
 	}
 	ctx, stop := context.WithCancel(ctx)
 	t := &tenant{
-		ownershipTerm: r.OwnershipTerm, host: r.Host, stop: stop, lease: newLease(expiresAt), releaseDone: make(chan struct{}),
-		listener: n.routeByRoom[r.Name].listen(n.listenerByPort[cmp.Or(r.Port, n.SharedPort)].Addr()),
+		ownershipTerm: r.OwnershipTerm,
+		host:          r.Host,
+		stop:          stop,
+		lease:         newLease(expiresAt),
+		releaseDone:   make(chan struct{}),
+		listener:      n.routeByRoom[r.Name].listen(n.listenerByPort[cmp.Or(r.Port, n.SharedPort)].Addr()),
 	}
 	n.tenantByRoom[r.Name] = t
 	n.tenantWaitGroup.Go(func() {

@@ -71,9 +71,9 @@ func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visib
 	return visible, ok, nil
 }
 
-// Events returns a meeting's committed events in log order, except those of annotation layers and the chair's
-// scripts, which are not part of the record. Their times are corrected. It checks no permissions, and includes restricted and server-only streams.
-// An unknown meeting has no events.
+// Events returns a meeting's committed events in log order, except those of annotation layers and the chair's scripts,
+// which are not part of the record. Their times are corrected. It checks no permissions, and includes restricted and
+// server-only streams. An unknown meeting has no events.
 func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, error) {
 	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
 	if err != nil {
@@ -201,7 +201,13 @@ func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID
 	add := func(i meeting.ItemID, d meeting.Document, v meeting.Version) {
 		if v.Hash != "" && !seen[v.Hash] {
 			seen[v.Hash] = true
-			out = append(out, ReadableFile{Item: i, Document: d.ID, Version: v.Number, Hash: v.Hash, HasRules: d.Handling.IsConfidential()})
+			out = append(out, ReadableFile{
+				Item:     i,
+				Document: d.ID,
+				Version:  v.Number,
+				Hash:     v.Hash,
+				HasRules: d.Handling.IsConfidential(),
+			})
 		}
 	}
 	for _, i := range s.Agenda {

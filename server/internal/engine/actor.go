@@ -81,9 +81,17 @@ func startActor(ctx context.Context, id string, epoch *LogEpochTracker, options 
 // loadActor loads a meeting from the log without starting it.
 func loadActor(ctx context.Context, id string, epoch *LogEpochTracker, options Options) (*MeetingActor, error) {
 	actor := &MeetingActor{
-		id: id, streamGroupName: logOwnerOf(id), options: options, encoder: frameEncoder{options.PrepareFrame},
-		inbox: make(chan request, inboxSize), quit: make(chan struct{}), done: make(chan struct{}),
-		epoch: epoch, feedByStream: map[string]*streamFeed{}, sizeByStream: map[meeting.Stream]snapshotSize{}, receipts: newReceiptCache(),
+		id:              id,
+		streamGroupName: logOwnerOf(id),
+		options:         options,
+		encoder:         frameEncoder{options.PrepareFrame},
+		inbox:           make(chan request, inboxSize),
+		quit:            make(chan struct{}),
+		done:            make(chan struct{}),
+		epoch:           epoch,
+		feedByStream:    map[string]*streamFeed{},
+		sizeByStream:    map[meeting.Stream]snapshotSize{},
+		receipts:        newReceiptCache(),
 	}
 	actor.snapshotSaver.done = make(chan struct{}, 1)
 	actor.idleTracker.timer = time.NewTimer(idleCheckInterval)
@@ -149,7 +157,13 @@ func decodeEntry(e LogEntry) (meeting.Event, error) {
 	if err != nil {
 		return meeting.Event{}, fmt.Errorf("%s %d: %w", e.Stream, e.Seq, err)
 	}
-	return meeting.Event{Stream: name.Stream, By: meeting.PersonID(e.By), For: meeting.PersonID(e.For), At: e.At, Body: body}, nil
+	return meeting.Event{
+		Stream: name.Stream,
+		By:     meeting.PersonID(e.By),
+		For:    meeting.PersonID(e.For),
+		At:     e.At,
+		Body:   body,
+	}, nil
 }
 
 func (a *MeetingActor) feedFor(name string) *streamFeed {
@@ -281,7 +295,10 @@ func (a *MeetingActor) enqueueRequest(ctx context.Context, r request) error {
 // runOnActorGoroutine runs f on the actor's goroutine, after committing all earlier commands, and waits for it.
 func (a *MeetingActor) runOnActorGoroutine(ctx context.Context, f func()) error {
 	answered := make(chan struct{})
-	err := a.enqueueRequest(ctx, runFunctionRequest(func() { f(); close(answered) }))
+	err := a.enqueueRequest(ctx, runFunctionRequest(func() {
+		f()
+		close(answered)
+	}))
 	if err != nil {
 		return err
 	}

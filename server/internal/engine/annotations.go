@@ -10,7 +10,10 @@ import (
 // PageBounds returns the limits of private strokes on a document's versions: a page's size includes its margin and blank pages.
 // It also reports whether the person may
 // see the meeting. If the person may not see the document, the result is the same as for a missing document.
-func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document string) (bounds ink.PageBounds, isParticipant bool, err error) {
+func (reg *Registry) PageBounds(
+	ctx context.Context,
+	person, id, item, document string,
+) (bounds ink.PageBounds, isParticipant bool, err error) {
 	var versions []meeting.Version
 	var canSeeMeeting bool
 	sizes := map[int][][2]float64{}
@@ -41,7 +44,12 @@ func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document 
 	}
 	bounds.Size = func(version, page int) (float64, float64) {
 		if pageSizes := sizes[version]; page >= 1 && page <= len(pageSizes) {
-			paper := ink.Paper{Width: pageSizes[page-1][0], Height: pageSizes[page-1][1], HasMargin: true, BlankPages: ink.MaxBlankPages}
+			paper := ink.Paper{
+				Width:      pageSizes[page-1][0],
+				Height:     pageSizes[page-1][1],
+				HasMargin:  true,
+				BlankPages: ink.MaxBlankPages,
+			}
 			return paper.Bounds().MaxX, paper.Bounds().MaxY
 		}
 		return 0, 0
@@ -65,7 +73,12 @@ func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, ha
 	if err != nil || !s.MaySeeItem(who, meeting.ItemID(item)) {
 		return SharedAnnotations{}, false, err
 	}
-	out = SharedAnnotations{VersionByDocument: map[meeting.DocumentID]int{}, HashesByVersion: map[meeting.DocumentID]map[int]string{}, StrokesByDocument: map[meeting.DocumentID][]ink.Stroke{}, ParticipantNames: map[string]string{}}
+	out = SharedAnnotations{
+		VersionByDocument: map[meeting.DocumentID]int{},
+		HashesByVersion:   map[meeting.DocumentID]map[int]string{},
+		StrokesByDocument: map[meeting.DocumentID][]ink.Stroke{},
+		ParticipantNames:  map[string]string{},
+	}
 	for _, d := range s.Contents[meeting.ItemID(item)].Documents {
 		files := map[int]string{}
 		for _, v := range d.Versions {

@@ -50,8 +50,24 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 		fx.openSitting()
 		all := []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"}
 		for stream, want := range map[string][]string{
-			"meeting/m1": all, "item/m1/i1": all, "item/m1/i2": {"desk", "deputy"}, "item/m1/i3": slices.DeleteFunc(slices.Clone(all), func(w string) bool { return w == "guest" }),
-			"item/m1/i9": nil, "secretariat/m1": {"desk", "clerk"}, "secretariat/m1/i1": {"desk", "clerk"}, "secretariat/m1/i2": {"desk"}, "secretariat/m1/i9": nil, "inbox/m1/member": {"member"}, "inbox/m1/wall": nil, "inbox/m1/nobody": nil, "secretariat/m9": nil, "meeting/m9": nil, "item/m9/i1": nil, "meeting/": nil, "document/m1": nil, "": nil,
+			"meeting/m1":        all,
+			"item/m1/i1":        all,
+			"item/m1/i2":        {"desk", "deputy"},
+			"item/m1/i3":        slices.DeleteFunc(slices.Clone(all), func(w string) bool { return w == "guest" }),
+			"item/m1/i9":        nil,
+			"secretariat/m1":    {"desk", "clerk"},
+			"secretariat/m1/i1": {"desk", "clerk"},
+			"secretariat/m1/i2": {"desk"},
+			"secretariat/m1/i9": nil,
+			"inbox/m1/member":   {"member"},
+			"inbox/m1/wall":     nil,
+			"inbox/m1/nobody":   nil,
+			"secretariat/m9":    nil,
+			"meeting/m9":        nil,
+			"item/m9/i1":        nil,
+			"meeting/":          nil,
+			"document/m1":       nil,
+			"":                  nil,
 		} {
 			assertEqual(t, stream, fx.allowedReaders(stream), want)
 		}
@@ -80,13 +96,21 @@ func TestSubscriberWhoLosesAccessIsDroppedBeforeDelivery(t *testing.T) { // [A6]
 		by      string
 		dropped []string // of the readers below
 	}{
-		"restricted":          {meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"deputy"}}, "desk", []string{"member", "guest", "wall", "head"}},
+		"restricted": {
+			meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"deputy"}},
+			"desk",
+			[]string{"member", "guest", "wall", "head"},
+		},
 		"no longer invited":   {meeting.SetAudience{ID: "i1"}, "desk", []string{"guest"}},
 		"the item has ended":  {meeting.SetItemState{Item: "i1", To: meeting.Done}, "head", []string{"guest"}},
 		"between sittings":    {meeting.EndSitting{}, "head", []string{"guest"}},
 		"the meeting closed":  {meeting.Close{}, "head", []string{"guest"}},
 		"participant removed": {meeting.RemoveParticipant{Person: "member"}, "desk", []string{"member"}},
-		"now a guest":         {meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Roles: []meeting.Role{meeting.Guest}}}, "desk", []string{"member"}},
+		"now a guest": {
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Roles: []meeting.Role{meeting.Guest}}},
+			"desk",
+			[]string{"member"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
@@ -97,7 +121,8 @@ func TestSubscriberWhoLosesAccessIsDroppedBeforeDelivery(t *testing.T) { // [A6]
 					readers[who].takeMessages(t)
 				}
 				fx.mustSubmit(c.by, "m1", c.cmd)
-				fx.submitAndWait("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"}) // refused if the meeting is closed
+				// refused if the meeting is closed
+				fx.submitAndWait("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"})
 				for who, r := range readers {
 					got := withoutPresence(r.takeMessages(t))
 					if slices.Contains(c.dropped, who) {

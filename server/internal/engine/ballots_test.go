@@ -49,7 +49,15 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 					if e.Seq != startSeq+uint64(i)+1 {
 						t.Fatalf("event with seq %d is out of order at index %d", e.Seq, i)
 					}
-					s = meeting.Apply(s, decodeEvent(t, protocol.Message{Stream: stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body}))
+					s = meeting.Apply(s, decodeEvent(t, protocol.Message{
+						Stream:  stream,
+						Seq:     e.Seq,
+						Command: e.Command,
+						At:      e.At,
+						By:      e.By,
+						For:     e.For,
+						Body:    e.Body,
+					}))
 				}
 				snapshot, err := s.Snapshot(meeting.ItemStream("i1"))
 				must(t, err)

@@ -56,7 +56,11 @@ func BenchmarkBallots(b *testing.B) {
 				b.StartTimer()
 				var results []<-chan engine.CommandResult
 				for _, who := range people {
-					results = append(results, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: vote, Ballot: ballot(i)}))
+					results = append(results, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{
+						Item:   "i1",
+						Vote:   vote,
+						Ballot: ballot(i),
+					}))
 				}
 				for _, a := range results {
 					if r := <-a; r.Code != "" {

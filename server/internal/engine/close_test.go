@@ -25,7 +25,10 @@ func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
 			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(page)))
 		}
 		closed := make(chan struct{})
-		go func() { fx.registry.Close(); close(closed) }()
+		go func() {
+			fx.registry.Close()
+			close(closed)
+		}()
 		synctest.Wait()
 		release()
 		<-closed
@@ -53,7 +56,10 @@ func TestNoDeliveryAfterUnsubscribeDuringClose(t *testing.T) {
 		registry := fx.registry
 		closed := make(chan struct{})
 		left := make(chan []protocol.Message, 1)
-		go func() { registry.Close(); close(closed) }()
+		go func() {
+			registry.Close()
+			close(closed)
+		}()
 		synctest.Wait()
 		go func() {
 			registry.UnsubscribeAll(r)
@@ -83,7 +89,12 @@ func TestRequestsAfterClose(t *testing.T) { // [C10]
 		_, view := closed.View(ctx, "head", "m1")
 		_, _, read := closed.MayReadFile(ctx, "head", "m1", "i1", fakeHash("a"))
 		for name, err := range map[string]error{
-			"submit":    closed.Submit(ctx, "m1", engine.Command{Key: fx.nextCommandKey("head"), Actor: meeting.Actor{Person: "head"}, Payload: showPageCommand(2), OnResult: result}),
+			"submit": closed.Submit(ctx, "m1", engine.Command{
+				Key:      fx.nextCommandKey("head"),
+				Actor:    meeting.Actor{Person: "head"},
+				Payload:  showPageCommand(2),
+				OnResult: result,
+			}),
 			"subscribe": closed.Subscribe(ctx, r, protocol.Position{Stream: "meeting/m1"}),
 			"the room":  closed.Subscribe(ctx, r, protocol.Position{Stream: "room"}),
 			"tell":      closed.SendPresence(ctx, r, "item/m1/i1", followingStatusPresence(true)),
@@ -112,8 +123,9 @@ func TestCloseUnderLoad(t *testing.T) { // [C10]
 			done.Go(func() {
 				for n := 0; ; n++ {
 					err := fx.registry.Submit(context.Background(), "m1", engine.Command{
-						Key:   engine.CommandKey{PersonID: "head", ClientID: fmt.Sprint("c", i), CommandID: fmt.Sprint("k", n)},
-						Actor: meeting.Actor{Person: "head"}, Payload: meeting.RecallFollowers{Item: "i1"},
+						Key:     engine.CommandKey{PersonID: "head", ClientID: fmt.Sprint("c", i), CommandID: fmt.Sprint("k", n)},
+						Actor:   meeting.Actor{Person: "head"},
+						Payload: meeting.RecallFollowers{Item: "i1"},
 						OnResult: func(r engine.CommandResult) {
 							if r.Code != "" {
 								t.Errorf("%+v", r)

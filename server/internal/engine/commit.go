@@ -174,7 +174,11 @@ func (a *MeetingActor) startBatch() {
 }
 
 // appendEvents adds events to the pending batch, all or nothing. It returns the positions that their sender must reach.
-func (a *MeetingActor) appendEvents(command string, sender meeting.PersonID, events []meeting.Event) (positions []protocol.Position, err error) {
+func (a *MeetingActor) appendEvents(
+	command string,
+	sender meeting.PersonID,
+	events []meeting.Event,
+) (positions []protocol.Position, err error) {
 	b := &a.batch
 	state := b.state
 	lastSeqByStream := maps.Clone(b.lastSeqByStream)
@@ -220,7 +224,11 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	var earlier *meeting.Refusal
 	_, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
 	// Ignore refusals that depend on facts about the file, because they would reveal that it exists.
-	if errors.As(err, &earlier) && !slices.Contains([]meeting.Code{meeting.Invalid, meeting.QuotaExceeded, meeting.ConfidentialElsewhere, meeting.NeedsIndependentLAN}, earlier.Code) {
+	if errors.As(err, &earlier) &&
+		!slices.Contains(
+			[]meeting.Code{meeting.Invalid, meeting.QuotaExceeded, meeting.ConfidentialElsewhere, meeting.NeedsIndependentLAN},
+			earlier.Code,
+		) {
 		return earlier
 	}
 	return refusal
@@ -277,7 +285,15 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (LogEntry, e
 	seq++
 	a.batch.lastSeqByStream[stream] = seq
 	a.lastEventAt = e.At
-	return LogEntry{Stream: stream, Seq: seq, CommandID: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}, nil
+	return LogEntry{
+		Stream:    stream,
+		Seq:       seq,
+		CommandID: command,
+		At:        e.At,
+		By:        string(e.By),
+		For:       string(e.For),
+		Body:      body,
+	}, nil
 }
 
 // commit persists the pending batch, then delivers its events, then its results. If the write fails, the batch has no

@@ -20,8 +20,13 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 	}
 	members := s.ConsultedMembers()
 	questions := s.ConsultationQuestions()
-	status := protocol.ConsultationStatus{Stage: string(s.ConsultationStage()), Asked: len(members), Questions: len(questions),
-		Reminded: s.RemindedAt, ReportedIn: s.Consultation.ReportedIn}
+	status := protocol.ConsultationStatus{
+		Stage:      string(s.ConsultationStage()),
+		Asked:      len(members),
+		Questions:  len(questions),
+		Reminded:   s.RemindedAt,
+		ReportedIn: s.Consultation.ReportedIn,
+	}
 	b.RSVPByPerson = nil
 	b.AnswerByPerson = map[string]string{}
 	for _, who := range members {

@@ -17,7 +17,9 @@ func TestConsultationEndsAtDeadline(t *testing.T) { // [Y4] [Y8]
 				for _, cmd := range []meeting.Command{
 					meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
 					meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua", "Bố trí kinh phí"}, Workdays: 1},
-					meeting.SetParticipant{Participant: meeting.Participant{Person: "head", Member: true, Roles: []meeting.Role{meeting.Chair}}},
+					meeting.SetParticipant{
+						Participant: meeting.Participant{Person: "head", Member: true, Roles: []meeting.Role{meeting.Chair}},
+					},
 					meeting.SetParticipant{Participant: meeting.Participant{Person: "member", Member: true}},
 					meeting.SubmitConsultation{},
 				} {

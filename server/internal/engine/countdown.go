@@ -59,7 +59,11 @@ func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
 	}
 	for item, c := range a.currentState().Contents {
 		v, ok := c.ActiveVote()
-		if !ok || v.Deadline.IsZero() || len(v.OfflineVoters) > 0 || !v.Deadline.Before(graceEnd) || !v.Opened.Before(scheduler.lastStallEndedAt) {
+		if !ok ||
+			v.Deadline.IsZero() ||
+			len(v.OfflineVoters) > 0 ||
+			!v.Deadline.Before(graceEnd) ||
+			!v.Opened.Before(scheduler.lastStallEndedAt) {
 			continue
 		}
 		until := graceEnd

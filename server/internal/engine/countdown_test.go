@@ -122,17 +122,34 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 		meanwhile func(*fixture)
 		open      time.Duration // after its date
 	}{
-		"server keeps running":          {func(*fixture) { time.Sleep(day) }, 0},
-		"the server was off":            {func(fx *fixture) { fx.registry.Close(); time.Sleep(day); fx.open() }, opinionPollGracePeriod},
-		"clock jumps past the deadline": {func(fx *fixture) { fx.clockOffset.Store(int64(day)); time.Sleep(time.Minute) }, opinionPollGracePeriod - time.Minute},
+		"server keeps running": {func(*fixture) { time.Sleep(day) }, 0},
+		"the server was off": {func(fx *fixture) {
+			fx.registry.Close()
+			time.Sleep(day)
+			fx.open()
+		}, opinionPollGracePeriod},
+		"clock jumps past the deadline": {func(fx *fixture) {
+			fx.clockOffset.Store(int64(day))
+			time.Sleep(time.Minute)
+		}, opinionPollGracePeriod - time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.createDraft()
 				fx.mustSubmit("desk", "m1", meeting.Publish{})
 				rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
-					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamesShownAfterResult, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
+				plan := meeting.VotePlan{
+					Question:  "Thông qua?",
+					Electors:  meeting.Members,
+					InAdvance: true,
+					Until:     time.Now().Add(day),
+					Poll: poll.Poll{
+						Method:  poll.Approve,
+						Mode:    poll.NamesShownAfterResult,
+						Options: poll.StandardAnswers(poll.AnswerSetLaw, false),
+						Rule:    rule,
+					},
+				}
 				fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 				fx.mustSubmit("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				synctest.Wait()

@@ -16,11 +16,24 @@ func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 		fx.files[fakeHash("b")] = engine.FileInfo{PageCount: 1, SizeBytes: 400, PageSizes: [][2]float64{{100, 100}}}
 		fx.openSitting()
 		rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-		fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{Question: "Kín?", Electors: meeting.Everybody,
-			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}})
+		fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{
+			Question: "Kín?",
+			Electors: meeting.Everybody,
+			Poll: poll.Poll{
+				Method:  poll.Approve,
+				Mode:    poll.Secret,
+				Options: poll.StandardAnswers(poll.AnswerSetLaw, false),
+				Rule:    rule,
+			},
+		}})
 		offPageStroke := func(item meeting.ItemID) meeting.AddStroke {
-			return meeting.AddStroke{Item: item, Document: "d1", Stroke: ink.Stroke{ID: "s1", Page: 1, Version: 1, Tool: ink.Pen,
-				Ink: packPoints(t, ink.Point{X: 3000, Y: 3000})}}
+			return meeting.AddStroke{Item: item, Document: "d1", Stroke: ink.Stroke{
+				ID:      "s1",
+				Page:    1,
+				Version: 1,
+				Tool:    ink.Pen,
+				Ink:     packPoints(t, ink.Point{X: 3000, Y: 3000}),
+			}}
 		}
 		for name, c := range map[string]struct {
 			who       string
@@ -28,13 +41,38 @@ func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 			sameAs    meeting.Command // must get the same response as this command, whose target does not exist
 			meetingID string          // the meeting for like; m1 if empty
 		}{
-			"a stroke":             {"member", offPageStroke("i2"), offPageStroke("i9"), ""},
-			"strokes":              {"member", meeting.ReplaceStrokes{Item: "i2", Document: "d1", Strokes: []ink.Stroke{offPageStroke("i2").Stroke}}, meeting.ReplaceStrokes{Item: "i9", Document: "d1", Strokes: []ink.Stroke{offPageStroke("i2").Stroke}}, ""},
-			"a vote":               {"head", meeting.OpenVote{Item: "i2", Vote: "v1"}, meeting.OpenVote{Item: "i9", Vote: "v1"}, ""},
-			"a file":               {"member", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}, meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("b")}, ""},
-			"a version":            {"member", meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("c")}, meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("b")}, ""},
-			"a meeting, by a file": {"outsider", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}, meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}, "m9"},
-			"a meeting, by a name": {"outsider", meeting.SetParticipant{Participant: meeting.Participant{Person: "none"}}, meeting.SetParticipant{Participant: meeting.Participant{Person: "none"}}, "m9"},
+			"a stroke": {"member", offPageStroke("i2"), offPageStroke("i9"), ""},
+			"strokes": {
+				"member",
+				meeting.ReplaceStrokes{Item: "i2", Document: "d1", Strokes: []ink.Stroke{offPageStroke("i2").Stroke}},
+				meeting.ReplaceStrokes{Item: "i9", Document: "d1", Strokes: []ink.Stroke{offPageStroke("i2").Stroke}},
+				"",
+			},
+			"a vote": {"head", meeting.OpenVote{Item: "i2", Vote: "v1"}, meeting.OpenVote{Item: "i9", Vote: "v1"}, ""},
+			"a file": {
+				"member",
+				meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")},
+				meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("b")},
+				"",
+			},
+			"a version": {
+				"member",
+				meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("c")},
+				meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("b")},
+				"",
+			},
+			"a meeting, by a file": {
+				"outsider",
+				meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")},
+				meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")},
+				"m9",
+			},
+			"a meeting, by a name": {
+				"outsider",
+				meeting.SetParticipant{Participant: meeting.Participant{Person: "none"}},
+				meeting.SetParticipant{Participant: meeting.Participant{Person: "none"}},
+				"m9",
+			},
 		} {
 			meetingID := c.meetingID
 			if meetingID == "" {
@@ -43,7 +81,8 @@ func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 			got := fx.submitAndWait(c.who, "m1", c.cmd)
 			want := fx.submitAndWait(c.who, meetingID, c.sameAs)
 			if got.Code != want.Code || got.RefusalSubject != want.RefusalSubject || got.Code == "" {
-				t.Errorf("%s: %s got %s %q, want the refusal for a missing target, %s %q", name, c.who, got.Code, got.RefusalSubject, want.Code, want.RefusalSubject)
+				t.Errorf("%s: %s got %s %q, want the refusal for a missing target, %s %q",
+					name, c.who, got.Code, got.RefusalSubject, want.Code, want.RefusalSubject)
 			}
 		}
 		// A user who is allowed to prepare the meeting is told the real reason for the refusal.

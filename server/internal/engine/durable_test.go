@@ -64,7 +64,11 @@ func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
 			return [4]bool{page, search, annotations, len(seen.Contents["i1"].Documents) > 0}
 		}
 		release := fx.log.blockAppends()
-		result := fx.send(fx.nextCommandKey("desk"), "m1", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"head"}})
+		result := fx.send(fx.nextCommandKey("desk"), "m1", meeting.SetAudience{
+			ID:         "i1",
+			Restricted: true,
+			Audience:   []meeting.PersonID{"head"},
+		})
 		synctest.Wait()
 		assertEqual(t, "while it is written", reads(), [4]bool{true, true, true, true})
 		release()
@@ -82,7 +86,10 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 		"the disk is full": {func(fx *fixture) { fx.log.FailNext(engine.ErrStorageFull) }, protocol.CodeStorageFull},
 		"the disk hangs": {func(fx *fixture) {
 			release := fx.log.blockAppends()
-			go func() { time.Sleep(15 * time.Second); release() }()
+			go func() {
+				time.Sleep(15 * time.Second)
+				release()
+			}()
 		}, protocol.CodeUnavailable},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -187,7 +194,12 @@ func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 		fx.mustSubmit("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
 		fx.files[fakeHash("c")] = engine.FileInfo{PageCount: 1, SizeBytes: 1}
 		assertEqual(t, "again", <-fx.send(turn, "m1", showPageCommand(2)), refused)
-		assertEqual(t, "again", <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("c"), Name: "c.pdf"}), unknown)
+		assertEqual(
+			t,
+			"again",
+			<-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("c"), Name: "c.pdf"}),
+			unknown,
+		)
 		fx.mustSubmit("member", "m1", showPageCommand(2)) // with a new key it succeeds
 
 		release := fx.log.blockAppends() // the same within one batch
@@ -266,12 +278,31 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 func TestServerOverwritesUntrustedCommandFields(t *testing.T) { // [C7]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		fx.mustSubmit("desk", "m1", meeting.AttachDocument{Item: "i3", Document: "d1", Hash: fakeHash("a"), Name: "của-tôi.pdf", Pages: 1, Bytes: 1})
-		fx.mustSubmit("desk", "m1", meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: fakeHash("b"), Name: "hai.pdf", Pages: 1, Bytes: 1})
-		fx.mustSubmit("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77}})
+		fx.mustSubmit("desk", "m1", meeting.AttachDocument{
+			Item:     "i3",
+			Document: "d1",
+			Hash:     fakeHash("a"),
+			Name:     "của-tôi.pdf",
+			Pages:    1,
+			Bytes:    1,
+		})
+		fx.mustSubmit("desk", "m1", meeting.ReplaceDocument{
+			Item:     "i3",
+			Document: "d1",
+			Hash:     fakeHash("b"),
+			Name:     "hai.pdf",
+			Pages:    1,
+			Bytes:    1,
+		})
+		fx.mustSubmit("desk", "m1", meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77},
+		})
 		var c meeting.Content
 		decode(t, fx.view("desk", "m1")["item/m1/i3"].Snapshot, &c)
-		for i, want := range []meeting.Version{{Number: 1, Name: "của-tôi.pdf", Pages: 9, Bytes: 900}, {Number: 2, Name: "hai.pdf", Pages: 4, Bytes: 400}} {
+		for i, want := range []meeting.Version{
+			{Number: 1, Name: "của-tôi.pdf", Pages: 9, Bytes: 900},
+			{Number: 2, Name: "hai.pdf", Pages: 4, Bytes: 400},
+		} {
 			got := c.Documents[0].Versions[i]
 			if got.Name != want.Name || got.Pages != want.Pages || got.Bytes != want.Bytes {
 				t.Errorf("version %d: %+v", i+1, got)
@@ -299,7 +330,11 @@ func TestSmallStepBackKeepsTimesInOrder(t *testing.T) { // [E4]
 	fx := newFixture(t)
 	fx.registry.Close()
 	var err error
-	fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Files: fx.files, Clock: roomclock.Simulated(func() time.Time { return now })})
+	fx.registry, err = engine.Open(context.Background(), engine.Options{
+		Log:   fx.log,
+		Files: fx.files,
+		Clock: roomclock.Simulated(func() time.Time { return now }),
+	})
 	must(t, err)
 	defer fx.registry.Close()
 	fx.openSitting()

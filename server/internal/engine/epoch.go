@@ -54,7 +54,8 @@ func (e *LogEpochTracker) LastPositionSharedWithPreviousEpoch(person string, pos
 	defer cancel()
 	previous, err := e.log.PreviousEpoch(ctx, person, position.Stream)
 	if err != nil {
-		slog.Warn("cannot read the stream position of the previous epoch", "err", err) // the device then treats its history as lost, which is safe
+		// the device then treats its history as lost, which is safe
+		slog.Warn("cannot read the stream position of the previous epoch", "err", err)
 		return nil
 	}
 	if previous.Epoch == "" {

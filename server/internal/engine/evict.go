@@ -82,7 +82,10 @@ func (reg *Registry) triggerEviction() {
 
 // canEvict reports whether the meeting has no subscribers and no work in progress that a reload would lose.
 func (a *MeetingActor) canEvict() bool {
-	if a.idleTracker.usedSinceCheck.Swap(false) || hasPendingVote(a.state) || len(a.voteScheduler.hasBallotBoxCallByVote)+len(a.voteScheduler.ballotWaitStartByVote) > 0 || a.snapshotSaver.streamsBeingSaved != nil {
+	if a.idleTracker.usedSinceCheck.Swap(false) ||
+		hasPendingVote(a.state) ||
+		len(a.voteScheduler.hasBallotBoxCallByVote)+len(a.voteScheduler.ballotWaitStartByVote) > 0 ||
+		a.snapshotSaver.streamsBeingSaved != nil {
 		return false
 	}
 	for _, f := range a.feedByStream {
@@ -92,7 +95,9 @@ func (a *MeetingActor) canEvict() bool {
 	}
 	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
-			if v.State == meeting.Cancelled && v.Key != "" && !a.voteScheduler.votesWithDestroyedBallots[VoteNameInBallotBox(a.id, item, v.ID)] {
+			if v.State == meeting.Cancelled &&
+				v.Key != "" &&
+				!a.voteScheduler.votesWithDestroyedBallots[VoteNameInBallotBox(a.id, item, v.ID)] {
 				return false // its ballots are not destroyed yet
 			}
 		}

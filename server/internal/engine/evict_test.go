@@ -126,8 +126,14 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 						}
 					}
 					err := fx.registry.Submit(context.Background(), "m1", engine.Command{
-						Key: engine.CommandKey{PersonID: "head", ClientID: "c", CommandID: string(rune('a'+n)) + time.Now().Format("150405")}, Actor: meeting.Actor{Person: "head"},
-						Payload: meeting.RecallFollowers{Item: "i1"}, OnResult: func(r engine.CommandResult) { done <- r },
+						Key: engine.CommandKey{
+							PersonID:  "head",
+							ClientID:  "c",
+							CommandID: string(rune('a'+n)) + time.Now().Format("150405"),
+						},
+						Actor:    meeting.Actor{Person: "head"},
+						Payload:  meeting.RecallFollowers{Item: "i1"},
+						OnResult: func(r engine.CommandResult) { done <- r },
 					})
 					if err != nil {
 						t.Error(err)
@@ -169,15 +175,18 @@ func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
 		fx.registry.Close()
 		times := 0
 		var err error
-		fx.registry, err = engine.Open(context.Background(), engine.Options{Log: fx.log, Clock: roomclock.Simulated(time.Now), Files: evictingFileStore{fx.files, func() {
-			times++
-			if times == 1 {
-				fx.registry.EvictIdle()
-				if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
-					t.Errorf("running: %q", got)
+		fx.registry, err = engine.Open(
+			context.Background(),
+			engine.Options{Log: fx.log, Clock: roomclock.Simulated(time.Now), Files: evictingFileStore{fx.files, func() {
+				times++
+				if times == 1 {
+					fx.registry.EvictIdle()
+					if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
+						t.Errorf("running: %q", got)
+					}
 				}
-			}
-		}}})
+			}}},
+		)
 		must(t, err)
 		before := fx.view("desk", "m1")["item/m1/i1"].Seq
 		fx.mustSubmit("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("b"), Name: "b.pdf"})

@@ -148,7 +148,10 @@ func TestBatchIsSentAsOneMessage(t *testing.T) { // [S3a] [M5]
 			t.Fatalf("messages %q", describeMessages(all))
 		}
 		for i, e := range all[1].Events {
-			if e.Seq != all[0].Seq+1+uint64(i) || e.Command == "" || e.At.IsZero() || !strings.Contains(string(e.Body), fmt.Sprintf(`"page":%d`, 3+i%2)) {
+			if e.Seq != all[0].Seq+1+uint64(i) ||
+				e.Command == "" ||
+				e.At.IsZero() ||
+				!strings.Contains(string(e.Body), fmt.Sprintf(`"page":%d`, 3+i%2)) {
 				t.Errorf("event %d is %+v", i, e)
 			}
 		}

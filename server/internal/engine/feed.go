@@ -143,7 +143,12 @@ func (f *streamFeed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
 // subscribeResponse returns the response for a client that subscribes from the given position. The response has either
 // the missed events or a snapshot. Clients with equal positions share one frame. The method does not block: the
 // snapshot callback runs later, on the goroutine that first sends the frame.
-func (f *streamFeed) subscribeResponse(sub Subscriber, position protocol.Position, encoder frameEncoder, snapshot func() ([]byte, error)) *Frame {
+func (f *streamFeed) subscribeResponse(
+	sub Subscriber,
+	position protocol.Position,
+	encoder frameEncoder,
+	snapshot func() ([]byte, error),
+) *Frame {
 	if position.Seq > f.seq {
 		f.epoch.HandleClientAheadOfLog(sub.Person(), position, f.seq)
 	}
@@ -159,13 +164,19 @@ func (f *streamFeed) subscribeResponse(sub Subscriber, position protocol.Positio
 	}
 	msg := protocol.Message{Type: protocol.TypeStream, Stream: f.name, Epoch: key.epoch, Seq: f.seq}
 	weight := int64(protocol.TotalBodySize(events))
-	encode := func() (protocol.Message, error) { msg.Events = events; return msg, nil }
+	encode := func() (protocol.Message, error) {
+		msg.Events = events
+		return msg, nil
+	}
 	if key.afterSeq == 0 {
 		weight = f.snapshotBytes.Load()
 		encodeSnapshot := f.cachedSnapshot(snapshot)
 		epoch := f.epoch
 		encode = func() (_ protocol.Message, err error) {
-			msg.PreviousEpochEnd = epoch.LastPositionSharedWithPreviousEpoch("", protocol.Position{Stream: msg.Stream, Epoch: position.Epoch})
+			msg.PreviousEpochEnd = epoch.LastPositionSharedWithPreviousEpoch("", protocol.Position{
+				Stream: msg.Stream,
+				Epoch:  position.Epoch,
+			})
 			msg.Snapshot, err = encodeSnapshot()
 			return msg, err
 		}
@@ -214,5 +225,14 @@ func refuseSubscription(sub Subscriber, stream, code string) error {
 }
 
 func eventMessage(stream string, e protocol.Event) protocol.Message {
-	return protocol.Message{Type: protocol.TypeEvent, Stream: stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body}
+	return protocol.Message{
+		Type:    protocol.TypeEvent,
+		Stream:  stream,
+		Seq:     e.Seq,
+		Command: e.Command,
+		At:      e.At,
+		By:      e.By,
+		For:     e.For,
+		Body:    e.Body,
+	}
 }

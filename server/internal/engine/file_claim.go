@@ -37,7 +37,12 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 // findReasonsPersonMayUseFile collects the evidence that the person may use the file that a command refers to. It does
 // not check the person's access to the file in the command's target meeting. That meeting's actor checks this later,
 // when it executes the command.
-func (reg *Registry) findReasonsPersonMayUseFile(ctx context.Context, person meeting.PersonID, id string, cmd meeting.Command) (*fileAccessProof, error) {
+func (reg *Registry) findReasonsPersonMayUseFile(
+	ctx context.Context,
+	person meeting.PersonID,
+	id string,
+	cmd meeting.Command,
+) (*fileAccessProof, error) {
 	hash := hashOfAddedFile(cmd)
 	if hash == "" {
 		return nil, nil //nolint:nilnil // the command names no file

@@ -14,7 +14,9 @@ func TestAttachFilePermissions(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft() // "desk" has uploaded a (in i1) and b (in i2, which is restricted to "deputy" and "desk")
 		secretary := func(who string) meeting.Command {
-			return meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(who), Roles: []meeting.Role{meeting.Secretary}}}
+			return meeting.SetParticipant{
+				Participant: meeting.Participant{Person: meeting.PersonID(who), Roles: []meeting.Role{meeting.Secretary}},
+			}
 		}
 		fx.mustSubmit("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
 		fx.mustSubmit("desk", "m2", secretary("outsider"))
@@ -29,10 +31,20 @@ func TestAttachFilePermissions(t *testing.T) {
 			return r
 		}
 		attach := func(item, doc, digit string) meeting.Command {
-			return meeting.AttachDocument{Item: meeting.ItemID(item), Document: meeting.DocumentID(doc), Hash: fakeHash(digit), Name: "a.pdf"}
+			return meeting.AttachDocument{
+				Item:     meeting.ItemID(item),
+				Document: meeting.DocumentID(doc),
+				Hash:     fakeHash(digit),
+				Name:     "a.pdf",
+			}
 		}
 		replace := func(item, doc, digit string) meeting.Command {
-			return meeting.ReplaceDocument{Item: meeting.ItemID(item), Document: meeting.DocumentID(doc), Hash: fakeHash(digit), Name: "a.pdf"}
+			return meeting.ReplaceDocument{
+				Item:     meeting.ItemID(item),
+				Document: meeting.DocumentID(doc),
+				Hash:     fakeHash(digit),
+				Name:     "a.pdf",
+			}
 		}
 		// A file of another meeting, or of an item that the user cannot see, is reported as not found.
 		foreign := try("outsider", "m2", attach("x", "o1", "a"), protocol.CodeNotFound)

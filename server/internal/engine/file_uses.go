@@ -50,8 +50,15 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 			return nil, fmt.Errorf("event %d of %s: %w", e.Seq, e.Stream, err)
 		}
 		topic, _, _ := strings.Cut(body.Kind, ".")
-		use := FileUse{By: e.By, At: e.At, IsTask: topic == "task", IsDocument: topic == "document", Task: task.ID(textAt(body.Data, "task"))}
-		isRecord := !use.IsTask && !use.IsDocument && topic != "submission" && body.Kind != official.Configured{}.Kind() // until it is submitted
+		use := FileUse{
+			By:         e.By,
+			At:         e.At,
+			IsTask:     topic == "task",
+			IsDocument: topic == "document",
+			Task:       task.ID(textAt(body.Data, "task")),
+		}
+		// until it is submitted
+		isRecord := !use.IsTask && !use.IsDocument && topic != "submission" && body.Kind != official.Configured{}.Kind()
 		use.IsRepeat = body.Kind == task.Shown{}.Kind() || body.Kind == meeting.DocumentRemoved{}.Kind()
 		use.Stream, _ = protocol.ParseStoredStream(e.Stream)
 		forEachFile(body.Data, func(hash, name string) {
@@ -122,7 +129,8 @@ func (reg *Registry) ManagesFileUse(ctx context.Context, person roster.Person, u
 func (reg *Registry) IsProtected(ctx context.Context, uses []FileUse) (bool, error) {
 	for _, use := range uses {
 		switch {
-		case use.IsRecord || slices.ContainsFunc(reg.ConfidentialUses(use.Hash), func(f ConfidentialFile) bool { return f.Secret.Hash != "" }):
+		case use.IsRecord ||
+			slices.ContainsFunc(reg.ConfidentialUses(use.Hash), func(f ConfidentialFile) bool { return f.Secret.Hash != "" }):
 			return true, nil
 		case use.Task != "" && use.Stream.Kind == protocol.StreamTasks:
 			t, err := reg.Tasks().findTask(ctx, "", use.Task)

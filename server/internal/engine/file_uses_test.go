@@ -31,11 +31,18 @@ func TestCommandsSeeAnErasureThatOvertookThem(t *testing.T) { // [H60]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.submitFileAndAssignTask()
 		resume := make(chan struct{})
-		must(t, fx.registry.Submit(t.Context(), "m1", engine.Command{Key: fx.nextCommandKey("head"), Actor: meeting.Actor{Person: "head"},
-			Payload: showPageCommand(2), OnResult: func(engine.CommandResult) { <-resume }}))
+		must(t, fx.registry.Submit(t.Context(), "m1", engine.Command{
+			Key:      fx.nextCommandKey("head"),
+			Actor:    meeting.Actor{Person: "head"},
+			Payload:  showPageCommand(2),
+			OnResult: func(engine.CommandResult) { <-resume },
+		}))
 		synctest.Wait()
 		resultByKind := map[string]<-chan engine.CommandResult{}
-		for _, c := range []meeting.Command{acceptSubmittedFile, meeting.AttachDocument{Item: "i3", Document: "d8", Hash: fakeHash("e"), Name: "a.pdf"}} {
+		for _, c := range []meeting.Command{
+			acceptSubmittedFile,
+			meeting.AttachDocument{Item: "i3", Document: "d8", Hash: fakeHash("e"), Name: "a.pdf"},
+		} {
 			resultByKind[c.Kind()] = fx.send(fx.nextCommandKey("desk"), "m1", c)
 		}
 		must(t, fx.registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.EraseFile{Hash: fakeHash("e")}))
@@ -43,7 +50,10 @@ func TestCommandsSeeAnErasureThatOvertookThem(t *testing.T) { // [H60]
 		for kind, result := range resultByKind {
 			assertEqual(t, kind, (<-result).Code, protocol.CodeNotFound)
 		}
-		for _, c := range []task.Command{task.Report{Ref: firstTaskRef, Message: messageWithFile}, task.Submit{Ref: firstTaskRef, Message: messageWithFile}} {
+		for _, c := range []task.Command{
+			task.Report{Ref: firstTaskRef, Message: messageWithFile},
+			task.Submit{Ref: firstTaskRef, Message: messageWithFile},
+		} {
 			assertEqual(t, c.Kind(), fx.doTask(fx.nextCommandKey("member"), c).Code, protocol.CodeNotFound)
 		}
 	})

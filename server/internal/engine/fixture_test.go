@@ -162,9 +162,15 @@ var testPeople = []roster.Person{
 }
 
 func newFixture(t testingT) *fixture {
-	p := &fixture{t: t, log: &faultyLog{FaultyLog: &sqlitetest.FaultyLog{Log: sqlitetest.New(t).Log()}}, ballotBox: &fakeBallotBox{}, encodeCountByMessage: map[string]int{}, files: fakeFiles{
-		fakeHash("a"): {PageCount: 9, SizeBytes: 900}, fakeHash("b"): {PageCount: 4, SizeBytes: 400},
-	}}
+	p := &fixture{
+		t:                    t,
+		log:                  &faultyLog{FaultyLog: &sqlitetest.FaultyLog{Log: sqlitetest.New(t).Log()}},
+		ballotBox:            &fakeBallotBox{},
+		encodeCountByMessage: map[string]int{},
+		files: fakeFiles{
+			fakeHash("a"): {PageCount: 9, SizeBytes: 900}, fakeHash("b"): {PageCount: 4, SizeBytes: 400},
+		},
+	}
 	p.open()
 	p.firstEpoch = p.registry.Epoch().Name()
 	for _, who := range testPeople {
@@ -182,7 +188,11 @@ func (fx *fixture) open() {
 		clock = roomclock.Simulated(func() time.Time { return time.Now().Add(time.Duration(fx.clockOffset.Load())) })
 	}
 	registry, err := engine.Open(context.Background(), engine.Options{
-		Log: fx.log, Files: fx.files, BallotBox: fx.ballotBox, Clock: clock, Stats: &fx.stats,
+		Log:       fx.log,
+		Files:     fx.files,
+		BallotBox: fx.ballotBox,
+		Clock:     clock,
+		Stats:     &fx.stats,
 		PrepareFrame: func(data []byte) any {
 			fx.mu.Lock()
 			defer fx.mu.Unlock()
@@ -223,8 +233,11 @@ func (fx *fixture) sendAfter(afterCommandID string, key engine.CommandKey, id st
 	fx.t.Helper()
 	result := make(chan engine.CommandResult, 2)
 	err := fx.registry.Submit(context.Background(), id, engine.Command{
-		Key: key, Actor: meeting.Actor{Person: meeting.PersonID(key.PersonID)}, Payload: c, AfterCommandID: afterCommandID,
-		OnResult: func(r engine.CommandResult) { result <- r },
+		Key:            key,
+		Actor:          meeting.Actor{Person: meeting.PersonID(key.PersonID)},
+		Payload:        c,
+		AfterCommandID: afterCommandID,
+		OnResult:       func(r engine.CommandResult) { result <- r },
 	})
 	if err != nil {
 		fx.t.Fatal(err)
@@ -262,10 +275,25 @@ func (fx *fixture) createDraft() {
 	}
 	for _, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}},
-		participant("clerk", false, meeting.Secretary), participant("head", true, meeting.Chair), participant("deputy", true, meeting.Chair),
-		participant("member", true), participant("guest", false, meeting.Guest), participant("wall", false, meeting.Projector),
-		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}, Audience: []meeting.PersonID{"guest"}},
-		meeting.AddItem{ID: "i2", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Kín"}, Restricted: true, Audience: []meeting.PersonID{"deputy"}},
+		participant("clerk", false, meeting.Secretary),
+		participant("head", true, meeting.Chair),
+		participant("deputy", true, meeting.Chair),
+		participant("member", true),
+		participant("guest", false, meeting.Guest),
+		participant("wall", false, meeting.Projector),
+		meeting.AddItem{
+			ID:       "i1",
+			Type:     meeting.ItemReport,
+			Details:  meeting.ItemDetails{Title: "Một"},
+			Audience: []meeting.PersonID{"guest"},
+		},
+		meeting.AddItem{
+			ID:         "i2",
+			Type:       meeting.ItemDecide,
+			Details:    meeting.ItemDetails{Title: "Kín"},
+			Restricted: true,
+			Audience:   []meeting.PersonID{"deputy"},
+		},
 		meeting.AddItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba"}},
 		meeting.AttachDocument{Item: "i1", Document: "d1", Hash: fakeHash("a"), Name: "bao-cao.pdf"},
 		meeting.AttachDocument{Item: "i2", Document: "d1", Hash: fakeHash("b"), Name: "kin.pdf"},
@@ -316,7 +344,14 @@ func (r *fakeSubscriber) takeMessages(t testingT) (out []protocol.Message) {
 		}
 		for _, e := range m.Events {
 			out = append(out, protocol.Message{
-				Type: protocol.TypeEvent, Stream: m.Stream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
+				Type:    protocol.TypeEvent,
+				Stream:  m.Stream,
+				Seq:     e.Seq,
+				Command: e.Command,
+				At:      e.At,
+				By:      e.By,
+				For:     e.For,
+				Body:    e.Body,
 			})
 		}
 	}

@@ -130,8 +130,13 @@ func TestCommandWithoutReceiptLookupIsIdempotent(t *testing.T) { // [C4]
 		release := fx.log.blockAppends()
 		busy := fx.send(fx.nextCommandKey("head"), "m1", recall)
 		synctest.Wait() // the write is in progress; the following commands form one batch
-		results := []<-chan engine.CommandResult{busy, fx.send(fx.nextCommandKey("head"), "m1", recall), fx.send(fx.nextCommandKey("member"), "m1", meeting.Close{}),
-			fx.send(old, "m1", recall), fx.send(fx.nextCommandKey("head"), "m1", recall)}
+		results := []<-chan engine.CommandResult{
+			busy,
+			fx.send(fx.nextCommandKey("head"), "m1", recall),
+			fx.send(fx.nextCommandKey("member"), "m1", meeting.Close{}),
+			fx.send(old, "m1", recall),
+			fx.send(fx.nextCommandKey("head"), "m1", recall),
+		}
 		release()
 		for i, want := range []uint64{at + 1, at + 2, 0, first.Positions[0].Seq, at + 3} {
 			r := <-results[i]

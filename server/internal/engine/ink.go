@@ -23,7 +23,12 @@ func (a *MeetingActor) isLayerHiddenFrom(person meeting.PersonID, name protocol.
 // hiddenLayerMessage returns a snapshot that reveals only that the layer is hidden.
 func hiddenLayerMessage(stream string) (protocol.Message, error) {
 	data, err := json.Marshal(ink.Layer{Hidden: true})
-	return protocol.Message{Type: protocol.TypeStream, Stream: stream, Epoch: placeholderEpochForHiddenLayer, Snapshot: data}, err
+	return protocol.Message{
+		Type:     protocol.TypeStream,
+		Stream:   stream,
+		Epoch:    placeholderEpochForHiddenLayer,
+		Snapshot: data,
+	}, err
 }
 
 // deliverToLayerViewers sends a frame to the subscribers who may see the layer's strokes.
@@ -79,11 +84,22 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 
 // isValidLiveStroke validates a segment as if it were a complete stroke.
 func isValidLiveStroke(s protocol.LiveStroke) bool {
-	if s.FirstPointIndex < 0 || s.FirstPointIndex > ink.MaxStrokePoints || ink.Tool(s.Tool) == ink.Note || ink.Tool(s.Tool) == ink.BlankPage ||
+	if s.FirstPointIndex < 0 ||
+		s.FirstPointIndex > ink.MaxStrokePoints ||
+		ink.Tool(s.Tool) == ink.Note ||
+		ink.Tool(s.Tool) == ink.BlankPage ||
 		len(s.PackedPoints) > 16*protocol.MaxLivePoints {
 		return false
 	}
-	_, err := ink.Stroke{ID: s.ID, Page: s.Page, Version: s.Version, Tool: ink.Tool(s.Tool), Colour: s.Colour, Width: s.Width, Ink: s.PackedPoints}.Normalize()
+	_, err := ink.Stroke{
+		ID:      s.ID,
+		Page:    s.Page,
+		Version: s.Version,
+		Tool:    ink.Tool(s.Tool),
+		Colour:  s.Colour,
+		Width:   s.Width,
+		Ink:     s.PackedPoints,
+	}.Normalize()
 	if err != nil {
 		return false
 	}
@@ -113,7 +129,15 @@ func (req *presenceRequest) handleLaser(actor *MeetingActor, i *itemPresence) {
 	if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
 		return
 	}
-	i.unsentLaserPosition = &protocol.Presence{Kind: b.Kind, Document: b.Document, Version: b.Version, Page: b.Page, X: b.X, Y: b.Y, PointerLeftPage: b.PointerLeftPage}
+	i.unsentLaserPosition = &protocol.Presence{
+		Kind:            b.Kind,
+		Document:        b.Document,
+		Version:         b.Version,
+		Page:            b.Page,
+		X:               b.X,
+		Y:               b.Y,
+		PointerLeftPage: b.PointerLeftPage,
+	}
 	actor.presence.armTimer()
 }
 

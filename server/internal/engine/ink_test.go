@@ -28,7 +28,11 @@ func packPoints(t testingT, points ...ink.Point) string {
 func addStrokeCommand(t testingT, id string) meeting.AddStroke {
 	t.Helper()
 	return meeting.AddStroke{Item: "i1", Document: "d1", Stroke: ink.Stroke{
-		ID: id, Page: 3, Version: 1, Tool: ink.Pen, Ink: packPoints(t, ink.Point{X: 100, Y: 100}, ink.Point{X: 120, Y: 110, Millis: 60}),
+		ID:      id,
+		Page:    3,
+		Version: 1,
+		Tool:    ink.Pen,
+		Ink:     packPoints(t, ink.Point{X: 100, Y: 100}, ink.Point{X: 120, Y: 110, Millis: 60}),
 	}}
 }
 
@@ -144,7 +148,12 @@ func TestStrokesSurviveRestart(t *testing.T) {
 				at := protocol.Position{Stream: layerStream, Epoch: fx.firstEpoch, Seq: 25}
 				again(fx)
 				assertEqual(t, "sent again", <-fx.send(key, "m1", addStrokeCommand(t, "last")), first)
-				assertEqual(t, "from somebody else", fx.submitAndWait("member", "m1", addStrokeCommand(t, "last")).Code, string(meeting.IDAlreadyUsed))
+				assertEqual(
+					t,
+					"from somebody else",
+					fx.submitAndWait("member", "m1", addStrokeCommand(t, "last")).Code,
+					string(meeting.IDAlreadyUsed),
+				)
 				r := &fakeSubscriber{personID: "deputy"}
 				fx.subscribe(r, protocol.Position{Stream: layerStream})
 				if l := decodeLayer(t, r.takeMessages(t)[0]); l.Len() != 31 {
@@ -173,7 +182,17 @@ func TestStrokesOffTheirPageAreRefused(t *testing.T) {
 		far.Stroke.Ink = packPoints(t, ink.Point{X: 700, Y: 10})
 		assertEqual(t, "outside the page", fx.submitAndWait("head", "m1", far), fx.submitAndWait("head", "m1", far))
 		assertEqual(t, "outside the page", fx.submitAndWait("head", "m1", far).Code, protocol.CodeInvalid)
-		assertEqual(t, "ReplaceStrokes outside the page", fx.submitAndWait("head", "m1", meeting.ReplaceStrokes{Item: "i1", Document: "d1", IDs: []string{"x"}, Strokes: []ink.Stroke{far.Stroke}}).Code, protocol.CodeInvalid)
+		assertEqual(
+			t,
+			"ReplaceStrokes outside the page",
+			fx.submitAndWait("head", "m1", meeting.ReplaceStrokes{
+				Item:     "i1",
+				Document: "d1",
+				IDs:      []string{"x"},
+				Strokes:  []ink.Stroke{far.Stroke},
+			}).Code,
+			protocol.CodeInvalid,
+		)
 		far.Stroke.Page = 10
 		assertEqual(t, "on no page", fx.submitAndWait("head", "m1", far).Code, protocol.CodeInvalid)
 		fx.mustSubmit("head", "m1", addStrokeCommand(t, "near"))
@@ -183,7 +202,13 @@ func TestStrokesOffTheirPageAreRefused(t *testing.T) {
 func liveStrokePresence(t testingT, id string, from int, points ...ink.Point) protocol.Presence {
 	t.Helper()
 	return protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: []protocol.LiveStroke{{
-		ID: id, AuthorID: "head", Page: 3, Version: 1, Tool: "pen", FirstPointIndex: from, PackedPoints: packPoints(t, points...),
+		ID:              id,
+		AuthorID:        "head",
+		Page:            3,
+		Version:         1,
+		Tool:            "pen",
+		FirstPointIndex: from,
+		PackedPoints:    packPoints(t, points...),
 	}}}
 }
 
@@ -214,7 +239,12 @@ func TestLiveStrokes(t *testing.T) {
 		if parts != 30 || len(got) > 21 {
 			t.Errorf("%d parts in %d frames", parts, len(got))
 		}
-		assertEqual(t, "subscriber without the layer", takePresence(t, unsubscribed, protocol.PresenceKindLiveStrokes), []protocol.Presence(nil))
+		assertEqual(
+			t,
+			"subscriber without the layer",
+			takePresence(t, unsubscribed, protocol.PresenceKindLiveStrokes),
+			[]protocol.Presence(nil),
+		)
 		fx.waitIdle("m1")
 		late := fx.newSubscriberTo("member", layerStream)
 		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 0 {
@@ -254,7 +284,12 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 			change(&b.Strokes[0])
 			checkFrames(what, head, b, 0)
 		}
-		checkFrames("two at once", head, protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: append(segment.Strokes, segment.Strokes...)}, 0)
+		checkFrames(
+			"two at once",
+			head,
+			protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: append(segment.Strokes, segment.Strokes...)},
+			0,
+		)
 		fx.mustSubmit("head", "m1", meeting.OpenInk{Item: "i1"})
 		checkFrames("layer open to everyone", member, segment, 1)
 		fx.mustSubmit("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
@@ -280,7 +315,15 @@ func TestLaserPointer(t *testing.T) {
 		wall := fx.newSubscriberTo("wall", "item/m1/i1")
 		member := fx.newSubscriberTo("member", "item/m1/i1")
 		at := func(x float64, page int) protocol.Presence {
-			return protocol.Presence{Kind: protocol.PresenceKindLaserPointer, Document: "d1", Version: 1, Page: page, X: x, Y: 40, FollowerCount: 7}
+			return protocol.Presence{
+				Kind:          protocol.PresenceKindLaserPointer,
+				Document:      "d1",
+				Version:       1,
+				Page:          page,
+				X:             x,
+				Y:             40,
+				FollowerCount: 7,
+			}
 		}
 		take := func(r *fakeSubscriber, body protocol.Presence) []protocol.Presence {
 			t.Helper()
@@ -310,7 +353,13 @@ func TestLaserRejectsNaN(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		head := fx.newSubscriberTo("head", "item/m1/i1")
-		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceKindLaserPointer, Document: "d1", Version: 1, Page: 1, X: math.NaN()})
+		fx.sendPresence(head, "item/m1/i1", protocol.Presence{
+			Kind:     protocol.PresenceKindLaserPointer,
+			Document: "d1",
+			Version:  1,
+			Page:     1,
+			X:        math.NaN(),
+		})
 		time.Sleep(time.Second)
 		assertEqual(t, "NaN coordinate", takePresence(t, head, protocol.PresenceKindLaserPointer), []protocol.Presence(nil))
 	})

@@ -37,8 +37,14 @@ type officialSummary struct {
 func officialSummaries(s meeting.State) (out []officialSummary) {
 	for _, ref := range s.RecordedOfficialRefs() {
 		for _, v := range s.OfficialDocument(ref).Versions {
-			entry := officialSummary{OfficialRef: ref, Version: v.Version, State: v.State, Number: v.Number,
-				Issuer: v.Issuing.Issuer, Symbol: v.Issuing.Symbol}
+			entry := officialSummary{
+				OfficialRef: ref,
+				Version:     v.Version,
+				State:       v.State,
+				Number:      v.Number,
+				Issuer:      v.Issuing.Issuer,
+				Symbol:      v.Issuing.Symbol,
+			}
 			if ref.Item == "" {
 				entry.Subject = s.OfficialSubject(ref, v)
 			}
@@ -90,7 +96,12 @@ var errMeetingChanged = errors.New("the meeting changed while the command was be
 
 // ExecuteTrustedIfUnchanged is like ExecuteTrusted for a command that depends on the meeting's whole log. It executes
 // the command only if no event was committed while prepare ran, and otherwise calls prepare again, a few times.
-func (reg *Registry) ExecuteTrustedIfUnchanged(ctx context.Context, id string, person meeting.PersonID, prepare func() (meeting.Command, error)) error {
+func (reg *Registry) ExecuteTrustedIfUnchanged(
+	ctx context.Context,
+	id string,
+	person meeting.PersonID,
+	prepare func() (meeting.Command, error),
+) error {
 	const maxAttempts = 5
 	for range maxAttempts {
 		var before *MeetingActor
@@ -124,7 +135,10 @@ func (reg *Registry) ExecuteTrustedIfUnchanged(ctx context.Context, id string, p
 func (reg *Registry) runOnMeeting(ctx context.Context, id string, f func(*MeetingActor) error) error {
 	return reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
 		var result error
-		if err := actor.runOnActorGoroutine(ctx, func() { actor.correctTimes(); result = f(actor) }); err != nil {
+		if err := actor.runOnActorGoroutine(ctx, func() {
+			actor.correctTimes()
+			result = f(actor)
+		}); err != nil {
 			return err
 		}
 		return result
@@ -134,8 +148,12 @@ func (reg *Registry) runOnMeeting(ctx context.Context, id string, f func(*Meetin
 // executeTrusted decides and commits one command. These commands are idempotent by state, so the ID can be random.
 func (a *MeetingActor) executeTrusted(room roster.State, person meeting.PersonID, cmd meeting.Command) error {
 	var result CommandResult
-	(&Command{Key: CommandKey{PersonID: string(person), ClientID: "room", CommandID: rand.Text()}, Actor: meeting.Actor{Person: person, IsServer: true, Roster: room},
-		Payload: cmd, OnResult: func(r CommandResult) { result = r }}).handle(a)
+	(&Command{
+		Key:      CommandKey{PersonID: string(person), ClientID: "room", CommandID: rand.Text()},
+		Actor:    meeting.Actor{Person: person, IsServer: true, Roster: room},
+		Payload:  cmd,
+		OnResult: func(r CommandResult) { result = r },
+	}).handle(a)
 	a.commit()
 	switch result.Code {
 	case "":
@@ -209,14 +227,29 @@ func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 	for id, s := range reg.summaryByMeeting {
 		for _, v := range s.body.OfficialVersions {
 			if isNumbered := v.Number.Serial > 0; year == 0 && (isNumbered || v.Item == "") || isNumbered && v.Number.Day().Year() == year {
-				out = append(out, protocol.RegisterEntry{Issuer: v.Issuer, Kind: v.Type, Number: v.Number, Symbol: v.Symbol, State: v.State,
-					Meeting: id, Title: s.body.Title, Subject: v.Subject, Item: string(v.Item), Key: v.Key, Version: v.Version})
+				out = append(out, protocol.RegisterEntry{
+					Issuer:  v.Issuer,
+					Kind:    v.Type,
+					Number:  v.Number,
+					Symbol:  v.Symbol,
+					State:   v.State,
+					Meeting: id,
+					Title:   s.body.Title,
+					Subject: v.Subject,
+					Item:    string(v.Item),
+					Key:     v.Key,
+					Version: v.Version,
+				})
 			}
 		}
 	}
 	kinds := official.AllKinds()
 	slices.SortFunc(out, func(a, b protocol.RegisterEntry) int {
-		return cmp.Or(cmp.Compare(a.Issuer, b.Issuer), slices.Index(kinds, a.Kind.Series())-slices.Index(kinds, b.Kind.Series()), a.Serial-b.Serial)
+		return cmp.Or(
+			cmp.Compare(a.Issuer, b.Issuer),
+			slices.Index(kinds, a.Kind.Series())-slices.Index(kinds, b.Kind.Series()),
+			a.Serial-b.Serial,
+		)
 	})
 	return out
 }
@@ -245,7 +278,8 @@ func (reg *Registry) IssuedForMail(after time.Time) (out []IssuedVersion) {
 // findOfficialFile returns the version that has the file, if the person may read it under that item.
 func findOfficialFile(s meeting.State, who meeting.PersonID, item meeting.ItemID, hash string) (meeting.OfficialVersion, bool) {
 	for _, v := range s.ReadableOfficialVersions(who) {
-		if (item == "" || item == v.Ref.RouteItem()) && slices.ContainsFunc(v.Files(), func(f official.File) bool { return f.Hash == hash }) {
+		if (item == "" || item == v.Ref.RouteItem()) &&
+			slices.ContainsFunc(v.Files(), func(f official.File) bool { return f.Hash == hash }) {
 			return v, true
 		}
 	}

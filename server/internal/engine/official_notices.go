@@ -107,8 +107,20 @@ func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.S
 	if step != official.StepSubmit {
 		hash = v.LatestFile().Hash
 	}
-	return protocol.OfficialNotice{Kind: ref.Type, Item: string(ref.Item), Key: ref.Key, Subject: subject, ItemNumber: itemNumber, Step: step,
-		State: v.State, Returned: !v.Returned.At.IsZero(), Number: v.Number, Symbol: v.Issuing.Symbol, Hash: hash, Until: until}
+	return protocol.OfficialNotice{
+		Kind:       ref.Type,
+		Item:       string(ref.Item),
+		Key:        ref.Key,
+		Subject:    subject,
+		ItemNumber: itemNumber,
+		Step:       step,
+		State:      v.State,
+		Returned:   !v.Returned.At.IsZero(),
+		Number:     v.Number,
+		Symbol:     v.Issuing.Symbol,
+		Hash:       hash,
+		Until:      until,
+	}
 }
 
 // officialNoticesFor returns the notices that a person has at the given time.
@@ -132,7 +144,12 @@ func (reg *Registry) Received(person string) (out []protocol.MeetingSummary) {
 			continue
 		}
 		if notices := s.body.officialNoticesFor(person, time.Time{}); len(notices) > 0 {
-			out = append(out, protocol.MeetingSummary{ID: id, Title: s.body.Title, Starts: s.body.Starts, Official: notices})
+			out = append(out, protocol.MeetingSummary{
+				ID:       id,
+				Title:    s.body.Title,
+				Starts:   s.body.Starts,
+				Official: notices,
+			})
 		}
 	}
 	slices.SortFunc(out, func(a, b protocol.MeetingSummary) int {

@@ -15,14 +15,20 @@ func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
 	closed := time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
 	minutes := official.Version{Version: 1, State: official.Submitted, CommentsUntil: closed.Add(2 * day)}
 	issued := official.Version{Version: 1, State: official.Issued, Issued: official.Action{At: closed}}
-	s := meeting.State{Phase: meeting.Closed, Sittings: []meeting.Sitting{{Started: closed.Add(-time.Hour), Ended: closed}},
+	s := meeting.State{
+		Phase:    meeting.Closed,
+		Sittings: []meeting.Sitting{{Started: closed.Add(-time.Hour), Ended: closed}},
 		People: map[meeting.PersonID]meeting.Participant{
 			"secretary": {Roles: []meeting.Role{meeting.Secretary}}, "chair": {Roles: []meeting.Role{meeting.Chair}},
 			"insider": {}, "member": {}, "guest": {Roles: []meeting.Role{meeting.Guest}},
 		},
-		Agenda: []meeting.ItemID{"closed"}, Items: map[meeting.ItemID]meeting.AgendaItem{"closed": {Restricted: true, Audience: []meeting.PersonID{"chair", "insider"}}},
-		Contents: map[meeting.ItemID]meeting.Content{"closed": {Official: official.Documents{{Kind: official.Minutes, Versions: []official.Version{minutes}}}}},
-		Official: official.Documents{{Kind: official.Notice, Versions: []official.Version{issued}}}}
+		Agenda: []meeting.ItemID{"closed"},
+		Items:  map[meeting.ItemID]meeting.AgendaItem{"closed": {Restricted: true, Audience: []meeting.PersonID{"chair", "insider"}}},
+		Contents: map[meeting.ItemID]meeting.Content{
+			"closed": {Official: official.Documents{{Kind: official.Minutes, Versions: []official.Version{minutes}}}},
+		},
+		Official: official.Documents{{Kind: official.Notice, Versions: []official.Version{issued}}},
+	}
 	var body meetingSummaryBody
 	stored, err := summaryOf("m", s)
 	if err != nil || json.Unmarshal(stored, &body) != nil {
@@ -55,10 +61,14 @@ func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
 
 func TestNoticeOfConclusionsWaitsAfterTheMinutesAreIssued(t *testing.T) {
 	closed := time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
-	s := meeting.State{Phase: meeting.Closed, Sittings: []meeting.Sitting{{Started: closed.Add(-time.Hour), Ended: closed}},
-		People: map[meeting.PersonID]meeting.Participant{"secretary": {Roles: []meeting.Role{meeting.Secretary}}},
-		Agenda: []meeting.ItemID{"road"}, Items: map[meeting.ItemID]meeting.AgendaItem{"road": {State: meeting.Done}},
-		Official: official.Documents{{Kind: official.Minutes, Versions: []official.Version{{Version: 1, State: official.Issued}}}}}
+	s := meeting.State{
+		Phase:    meeting.Closed,
+		Sittings: []meeting.Sitting{{Started: closed.Add(-time.Hour), Ended: closed}},
+		People:   map[meeting.PersonID]meeting.Participant{"secretary": {Roles: []meeting.Role{meeting.Secretary}}},
+		Agenda:   []meeting.ItemID{"road"},
+		Items:    map[meeting.ItemID]meeting.AgendaItem{"road": {State: meeting.Done}},
+		Official: official.Documents{{Kind: official.Minutes, Versions: []official.Version{{Version: 1, State: official.Issued}}}},
+	}
 	for conclusions, want := range []int{0, 1} {
 		s.Contents = map[meeting.ItemID]meeting.Content{"road": {Conclusions: make([]meeting.Conclusion, conclusions)}}
 		got := unsubmittedNoticesOf(s, closed)

@@ -27,7 +27,13 @@ func (ra *RosterActor) subscribe(ctx context.Context, sub Subscriber, position p
 		snapshot, err := ra.stream.state.ForOutsider(person).Snapshot()
 		if err == nil {
 			ra.seqByOutsider[sub] = 1
-			deliverMessage(sub, protocol.Message{Type: protocol.TypeStream, Stream: protocol.RoomStream, Epoch: outsiderEpoch, Seq: 1, Snapshot: snapshot})
+			deliverMessage(sub, protocol.Message{
+				Type:     protocol.TypeStream,
+				Stream:   protocol.RoomStream,
+				Epoch:    outsiderEpoch,
+				Seq:      1,
+				Snapshot: snapshot,
+			})
 		}
 		return err
 	})

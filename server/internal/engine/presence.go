@@ -127,7 +127,10 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 	case protocol.PresenceKindPresenterViewport:
 		c := actor.state.Contents[req.name.Item]
 		page := meeting.PageRef{Document: meeting.DocumentID(req.body.Document), Version: req.body.Version, Page: req.body.Page}
-		if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isFraction(req.body.ViewportTop) || !isFraction(req.body.ViewportHeight) {
+		if c.Presenter != meeting.PersonID(req.subscriber.Person()) ||
+			page != c.Shown ||
+			!isFraction(req.body.ViewportTop) ||
+			!isFraction(req.body.ViewportHeight) {
 			return
 		}
 		v := req.body

@@ -53,13 +53,20 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 		fx.sendPresence(phone, "item/m1/i1", followingStatusPresence(true)) // one person with two devices
 		fx.sendPresence(deputy, "item/m1/i1", followingStatusPresence(false))
 		time.Sleep(time.Second)
-		assertEqual(t, "the presenter", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{{Kind: protocol.PresenceKindFollowerCount, FollowerCount: 1, IndependentReaderCount: 1}})
+		assertEqual(t, "the presenter", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{
+			{Kind: protocol.PresenceKindFollowerCount, FollowerCount: 1, IndependentReaderCount: 1},
+		})
 		for name, r := range map[string]*fakeSubscriber{"member": member, "deputy": deputy, "wall": wall} {
 			assertEqual(t, name, takePresence(t, r, protocol.PresenceKindFollowerCount), []protocol.Presence(nil))
 		}
 		fx.registry.UnsubscribeAll(phone)
 		time.Sleep(time.Second)
-		assertEqual(t, "without the phone", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{{Kind: protocol.PresenceKindFollowerCount, IndependentReaderCount: 2}})
+		assertEqual(
+			t,
+			"without the phone",
+			takePresence(t, head, protocol.PresenceKindFollowerCount),
+			[]protocol.Presence{{Kind: protocol.PresenceKindFollowerCount, IndependentReaderCount: 2}},
+		)
 		fx.sendPresence(deputy, "item/m1/i1", followingStatusPresence(false)) // nothing new
 		time.Sleep(time.Second)
 		assertEqual(t, "nothing new", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence(nil))
@@ -73,8 +80,19 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		member := fx.newSubscriberTo("member", "item/m1/i1")
 		time.Sleep(time.Second)
 		member.takeMessages(t)
-		view := protocol.Presence{Kind: protocol.PresenceKindPresenterViewport, Document: "d1", Version: 1, Page: 1, ViewportTop: 0.25, ViewportHeight: 0.5}
-		with := func(change func(*protocol.Presence)) protocol.Presence { v := view; change(&v); return v }
+		view := protocol.Presence{
+			Kind:           protocol.PresenceKindPresenterViewport,
+			Document:       "d1",
+			Version:        1,
+			Page:           1,
+			ViewportTop:    0.25,
+			ViewportHeight: 0.5,
+		}
+		with := func(change func(*protocol.Presence)) protocol.Presence {
+			v := view
+			change(&v)
+			return v
+		}
 		fx.sendPresence(member, "item/m1/i1", view)
 		for _, bad := range []protocol.Presence{
 			with(func(v *protocol.Presence) { v.Page = 2 }), with(func(v *protocol.Presence) { v.Document = "d2" }),
@@ -91,7 +109,10 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		time.Sleep(time.Second)
 		assertEqual(t, "invalid viewports", takePresence(t, member, protocol.PresenceKindPresenterViewport), []protocol.Presence(nil))
 		for i := range 100 { // fast scrolling
-			fx.sendPresence(head, "item/m1/i1", with(func(v *protocol.Presence) { v.ViewportTop = float64(i) / 100; v.FollowerCount = 99 }))
+			fx.sendPresence(head, "item/m1/i1", with(func(v *protocol.Presence) {
+				v.ViewportTop = float64(i) / 100
+				v.FollowerCount = 99
+			}))
 		}
 		time.Sleep(time.Second)
 		last := with(func(v *protocol.Presence) { v.ViewportTop = 0.99 })
@@ -99,11 +120,21 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		late := fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
 		assertEqual(t, "late subscriber", takePresence(t, late, protocol.PresenceKindPresenterViewport), []protocol.Presence{last})
-		assertEqual(t, "existing subscriber after another joins", takePresence(t, member, protocol.PresenceKindPresenterViewport), []protocol.Presence(nil))
+		assertEqual(
+			t,
+			"existing subscriber after another joins",
+			takePresence(t, member, protocol.PresenceKindPresenterViewport),
+			[]protocol.Presence(nil),
+		)
 		fx.mustSubmit("head", "m1", showPageCommand(2))
 		later := fx.newSubscriberTo("clerk", "item/m1/i1")
 		time.Sleep(time.Second)
-		assertEqual(t, "of a page that was turned", takePresence(t, later, protocol.PresenceKindPresenterViewport), []protocol.Presence(nil))
+		assertEqual(
+			t,
+			"of a page that was turned",
+			takePresence(t, later, protocol.PresenceKindPresenterViewport),
+			[]protocol.Presence(nil),
+		)
 	})
 }
 
@@ -114,15 +145,33 @@ func TestPresenceIsSentOnlyToItemAudience(t *testing.T) { // [N2]
 		guest := fx.newSubscriberTo("guest", "item/m1/i1")
 		fx.sendPresence(guest, "item/m1/i1", followingStatusPresence(true))
 		time.Sleep(time.Second)
-		assertEqual(t, "with the guest", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{{Kind: protocol.PresenceKindFollowerCount, FollowerCount: 1}})
+		assertEqual(t, "with the guest", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{
+			{Kind: protocol.PresenceKindFollowerCount, FollowerCount: 1},
+		})
 		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i1"})
 		time.Sleep(time.Second)
 		guest.takeMessages(t)
-		assertEqual(t, "without the guest", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{{Kind: protocol.PresenceKindFollowerCount}})
+		assertEqual(
+			t,
+			"without the guest",
+			takePresence(t, head, protocol.PresenceKindFollowerCount),
+			[]protocol.Presence{{Kind: protocol.PresenceKindFollowerCount}},
+		)
 		fx.sendPresence(guest, "item/m1/i1", followingStatusPresence(true))
-		fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: protocol.PresenceKindPresenterViewport, Document: "d1", Version: 1, Page: 1, ViewportHeight: 1})
+		fx.sendPresence(head, "item/m1/i1", protocol.Presence{
+			Kind:           protocol.PresenceKindPresenterViewport,
+			Document:       "d1",
+			Version:        1,
+			Page:           1,
+			ViewportHeight: 1,
+		})
 		time.Sleep(time.Second)
 		expectMessages(t, "the guest", guest.takeMessages(t))
-		assertEqual(t, "counts after a removed guest's update", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence(nil))
+		assertEqual(
+			t,
+			"counts after a removed guest's update",
+			takePresence(t, head, protocol.PresenceKindFollowerCount),
+			[]protocol.Presence(nil),
+		)
 	})
 }

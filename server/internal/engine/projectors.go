@@ -55,7 +55,8 @@ func (reg *Registry) refreshAccounts() {
 		for _, slot := range slots {
 			<-slot.ready
 			if slot.actor != nil {
-				_ = slot.actor.enqueueRequest(context.Background(), runFunctionRequest(slot.actor.refreshAccounts)) // a stopping actor needs no refresh
+				// a stopping actor needs no refresh
+				_ = slot.actor.enqueueRequest(context.Background(), runFunctionRequest(slot.actor.refreshAccounts))
 			}
 		}
 	}()

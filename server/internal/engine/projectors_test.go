@@ -43,7 +43,10 @@ func TestProjectorReceivesPublicStreams(t *testing.T) { // [A1a]
 		assertEqual(t, "streams before the sitting", len(fx.view("left", "m1")), 1)
 		fx.mustSubmit("head", "m1", meeting.OpenSitting{})
 		fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
-		both := []*fakeSubscriber{fx.newSubscriberTo("left", "meeting/m1", "item/m1/i1"), fx.newSubscriberTo("right", "meeting/m1", "item/m1/i1", "item/m1/i2")}
+		both := []*fakeSubscriber{
+			fx.newSubscriberTo("left", "meeting/m1", "item/m1/i1"),
+			fx.newSubscriberTo("right", "meeting/m1", "item/m1/i1", "item/m1/i2"),
+		}
 		for _, r := range both {
 			r.takeMessages(t)
 		}
@@ -126,7 +129,10 @@ func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
 		fx.openSitting()
 		head := fx.newSubscriberTo("head", "item/m1/i1")
 		for _, who := range []string{"left", "wall", "member"} {
-			fx.sendPresence(fx.newSubscriberTo(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{Kind: protocol.PresenceKindFollowingStatus, Following: true})
+			fx.sendPresence(fx.newSubscriberTo(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{
+				Kind:      protocol.PresenceKindFollowingStatus,
+				Following: true,
+			})
 		}
 		time.Sleep(time.Second)
 		var last string

@@ -120,7 +120,11 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	if options.Stats == nil {
 		options.Stats = &Stats{}
 	}
-	reg := &Registry{actorByMeeting: map[string]*loadingActor{}, summaryByMeeting: map[string]cachedMeetingSummary{}, searchCache: newSearchCache()}
+	reg := &Registry{
+		actorByMeeting:   map[string]*loadingActor{},
+		summaryByMeeting: map[string]cachedMeetingSummary{},
+		searchCache:      newSearchCache(),
+	}
 	reg.summaryChanged = make(chan struct{}, 1)
 	reg.scheduleChanged = make(chan struct{}, 1)
 	reg.closedMeetingChanged = make(chan struct{}, 1)
@@ -304,7 +308,12 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 
 // fillTrustedFields overwrites the command fields for which the server does not trust the client's values. It takes
 // people's names from the roster, and page counts and file sizes from the uploaded file.
-func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, actor roster.Person, desc meeting.Description) (meeting.Command, error) {
+func (reg *Registry) fillTrustedFields(
+	ctx context.Context,
+	c meeting.Command,
+	actor roster.Person,
+	desc meeting.Description,
+) (meeting.Command, error) {
 	switch c := c.(type) {
 	case meeting.Create:
 		c.Creator = c.Creator.WithDetailsOf(reg.rosterActor.State().PersonOn(actor.ID, c.Day(reg.Now())))
@@ -394,7 +403,9 @@ func (reg *Registry) Unsubscribe(ctx context.Context, sub Subscriber, stream str
 	if name.Meeting == "" {
 		return reg.rosterActor.unsubscribe(ctx, sub)
 	}
-	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.enqueueRequest(ctx, &unsubscribeRequest{sub, stream}) })
+	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error {
+		return actor.enqueueRequest(ctx, &unsubscribeRequest{sub, stream})
+	})
 }
 
 // UnsubscribeAll removes a closed connection from all streams. No frame is delivered to sub after it returns.
@@ -422,7 +433,9 @@ func (reg *Registry) SendPresence(ctx context.Context, sub Subscriber, stream st
 	if !ok || name.Kind != meeting.StreamItem && name.Kind != meeting.StreamInk {
 		return nil
 	}
-	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error { return actor.enqueueRequest(ctx, &presenceRequest{sub, name, p}) })
+	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error {
+		return actor.enqueueRequest(ctx, &presenceRequest{sub, name, p})
+	})
 }
 
 // runningActor returns a meeting's actor, or nil if it is not running.

@@ -124,7 +124,8 @@ func (r *TasksReplayer) Rows() (out []TaskRow, err error) {
 // CheckTaskRow returns an error unless a stored row of the task list is equivalent to a replayed one.
 func CheckTaskRow(stored, want TaskRow) error {
 	columns := func(l TaskRow) string {
-		return fmt.Sprintf("%q %q %v %d", []string{l.TaskID, l.RootTaskID, l.AssignerID, l.MeetingID, l.DueDate}, l.People, l.Finished, l.ChangedAt.UnixMilli())
+		return fmt.Sprintf("%q %q %v %d",
+			[]string{l.TaskID, l.RootTaskID, l.AssignerID, l.MeetingID, l.DueDate}, l.People, l.Finished, l.ChangedAt.UnixMilli())
 	}
 	if columns(stored) != columns(want) {
 		return ErrReplayMismatch

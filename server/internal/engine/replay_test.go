@@ -178,41 +178,78 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 	other := meeting.ItemID(pick("other", "", "i1", "i3"))
 	document := meeting.DocumentID(pick("document", "d1", "d1", "d2"))
 	content := fakeHash(pick("hash", "a", "b", "c"))
-	details := meeting.ItemDetails{Title: pick("title", "Một", "Hai", "Ba", ""), Reporter: meeting.PersonID(pick("reporter", "", "member", "guest"))}
+	details := meeting.ItemDetails{
+		Title:    pick("title", "Một", "Hai", "Ba", ""),
+		Reporter: meeting.PersonID(pick("reporter", "", "member", "guest")),
+	}
 	yes := rapid.Bool().Draw(t, "yes")
 	page := rapid.IntRange(1, 10).Draw(t, "page")
 	state := meeting.ItemState(pick("state", "running", "running", "done", "suspended", "postponed", "withdrawn", "waiting"))
 	role := meeting.Role(pick("function", "chair", "secretary", "guest", "projector"))
 	cmds := []meeting.Command{
-		meeting.Create{Description: meeting.Description{Title: details.Title}}, meeting.Describe{Description: meeting.Description{Title: details.Title}},
+		meeting.Create{Description: meeting.Description{Title: details.Title}},
+		meeting.Describe{Description: meeting.Description{Title: details.Title}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: someone, Roles: []meeting.Role{role}}},
 		meeting.RemoveParticipant{Person: someone},
-		meeting.AddItem{ID: item, Before: other, Type: meeting.ItemReport, Details: details, Restricted: yes, Audience: []meeting.PersonID{someone}},
-		meeting.ChangeItem{ID: item, Type: meeting.ItemVote, Details: details, Minutes: page}, meeting.MoveItem{ID: item, Before: other},
-		meeting.RemoveItem{ID: item}, meeting.SetAudience{ID: item, Restricted: yes, Audience: []meeting.PersonID{someone}},
+		meeting.AddItem{
+			ID:         item,
+			Before:     other,
+			Type:       meeting.ItemReport,
+			Details:    details,
+			Restricted: yes,
+			Audience:   []meeting.PersonID{someone},
+		},
+		meeting.ChangeItem{ID: item, Type: meeting.ItemVote, Details: details, Minutes: page},
+		meeting.MoveItem{ID: item, Before: other},
+		meeting.RemoveItem{ID: item},
+		meeting.SetAudience{ID: item, Restricted: yes, Audience: []meeting.PersonID{someone}},
 		meeting.AttachDocument{Item: item, Document: document, Hash: content, Name: "x.pdf"},
 		meeting.ReplaceDocument{Item: item, Document: document, Hash: content, Name: "y.pdf"},
-		meeting.RetitleDocument{Item: item, Document: document, Title: details.Title}, meeting.MoveDocument{Item: item, Document: document},
+		meeting.RetitleDocument{Item: item, Document: document, Title: details.Title},
+		meeting.MoveDocument{Item: item, Document: document},
 		meeting.SetDocumentHandling{Item: item, Document: document, Handling: meeting.Handling{NoOffline: yes}},
-		meeting.RemoveDocument{Item: item, Document: document}, meeting.Publish{}, meeting.AllowActing{Person: someone, On: yes},
-		meeting.OpenSitting{}, meeting.PauseSitting{}, meeting.ResumeSitting{}, meeting.EndSitting{}, meeting.PassChair{To: someone},
-		meeting.SetItemState{Item: item, To: state, Reason: details.Title}, meeting.RecallFollowers{Item: item}, meeting.GivePresenter{Item: item, To: someone},
-		meeting.RequestPresenter{Item: item}, meeting.CancelPresenterRequest{Item: item, Person: someone},
+		meeting.RemoveDocument{Item: item, Document: document},
+		meeting.Publish{},
+		meeting.AllowActing{Person: someone, On: yes},
+		meeting.OpenSitting{},
+		meeting.PauseSitting{},
+		meeting.ResumeSitting{},
+		meeting.EndSitting{},
+		meeting.PassChair{To: someone},
+		meeting.SetItemState{Item: item, To: state, Reason: details.Title},
+		meeting.RecallFollowers{Item: item},
+		meeting.GivePresenter{Item: item, To: someone},
+		meeting.RequestPresenter{Item: item},
+		meeting.CancelPresenterRequest{Item: item, Person: someone},
 		meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: document, Page: page}},
-		meeting.TakeNote{Item: item, Note: "n1", Text: details.Title}, meeting.TakeNote{Note: "n2", Text: details.Title},
-		meeting.EditNote{Item: item, Note: "n1", Text: details.Title}, meeting.RemoveNote{Item: item, Note: "n1"},
-		meeting.RequestService{Call: "c1", Type: "water"}, meeting.SetServiceState{Call: "c1", State: "seen"}, meeting.Announce{Notice: "t1", To: someone, Text: details.Title},
+		meeting.TakeNote{Item: item, Note: "n1", Text: details.Title},
+		meeting.TakeNote{Note: "n2", Text: details.Title},
+		meeting.EditNote{Item: item, Note: "n1", Text: details.Title},
+		meeting.RemoveNote{Item: item, Note: "n1"},
+		meeting.RequestService{Call: "c1", Type: "water"},
+		meeting.SetServiceState{Call: "c1", State: "seen"},
+		meeting.Announce{Notice: "t1", To: someone, Text: details.Title},
 	}
 	vote := meeting.VoteID(pick("vote", "v1", "v2"))
 	mine := ballot(page)
-	cmds = append(cmds, meeting.PrepareVote{Item: item, Vote: vote, Plan: namedVotePlan(yes, page%2 == 0)}, meeting.OpenVote{Item: item, Vote: vote},
-		meeting.CastVote{Item: item, Vote: vote, Ballot: mine}, meeting.CastVote{Item: item, Vote: vote, Ballot: mine},
-		meeting.CloseVote{Item: item, Vote: vote}, meeting.AnnounceVote{Item: item, Vote: vote}, meeting.RequestFloor{Item: item})
+	cmds = append(cmds,
+		meeting.PrepareVote{Item: item, Vote: vote, Plan: namedVotePlan(yes, page%2 == 0)},
+		meeting.OpenVote{Item: item, Vote: vote},
+		meeting.CastVote{Item: item, Vote: vote, Ballot: mine},
+		meeting.CastVote{Item: item, Vote: vote, Ballot: mine},
+		meeting.CloseVote{Item: item, Vote: vote},
+		meeting.AnnounceVote{Item: item, Vote: vote},
+		meeting.RequestFloor{Item: item},
+	)
 	if rapid.IntRange(0, 30).Draw(t, "the end") == 0 {
 		cmds = []meeting.Command{meeting.Close{}}
 	}
 	return issuedCommand{
-		key:     engine.CommandKey{PersonID: who, ClientID: pick("client", "c1", "c2"), CommandID: fmt.Sprint("k", rapid.Uint64().Draw(t, "command"))},
+		key: engine.CommandKey{
+			PersonID:  who,
+			ClientID:  pick("client", "c1", "c2"),
+			CommandID: fmt.Sprint("k", rapid.Uint64().Draw(t, "command")),
+		},
 		meeting: pick("meeting", "m1", "m1", "m1", "m1", "m2"),
 		cmd:     rapid.SampledFrom(cmds).Draw(t, "wish"),
 	}
@@ -221,7 +258,13 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 // namedVotePlan returns the plan of a vote that records each voter's name and lets voters change their ballots.
 func namedVotePlan(live, closes bool) meeting.VotePlan {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownAfterResult, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule, AllowChanges: true}
+	p := poll.Poll{
+		Method:       poll.Approve,
+		Mode:         poll.NamesShownAfterResult,
+		Options:      poll.StandardAnswers(poll.AnswerSetLaw, false),
+		Rule:         rule,
+		AllowChanges: true,
+	}
 	if live {
 		p.Mode = poll.NamesShownLive
 	}

@@ -31,8 +31,12 @@ type testClient struct {
 }
 
 func (fx *fixture) newClient(person string) *testClient {
-	return &testClient{fixture: fx, personID: person, results: map[string]string{},
-		replica: replica.New(replica.Options{Person: meeting.PersonID(person), Client: "c-" + person})}
+	return &testClient{
+		fixture:  fx,
+		personID: person,
+		results:  map[string]string{},
+		replica:  replica.New(replica.Options{Person: meeting.PersonID(person), Client: "c-" + person}),
+	}
 }
 
 func (s *testClient) connect() {
@@ -64,7 +68,12 @@ func (s *testClient) handleClientMessages(all ...protocol.Message) {
 		switch m.Type {
 		case protocol.TypeHello, protocol.TypeSubscribe:
 			if m.Type == protocol.TypeHello {
-				sendTo(s.fixture.t, s.conn, protocol.Message{Type: protocol.TypeWelcome, Now: time.Now(), Person: s.personID, Room: "room-1"})
+				sendTo(s.fixture.t, s.conn, protocol.Message{
+					Type:   protocol.TypeWelcome,
+					Now:    time.Now(),
+					Person: s.personID,
+					Room:   "room-1",
+				})
 			}
 			for _, at := range m.StreamPositions {
 				s.failOnError(s.fixture.registry.Subscribe(ctx, s.conn, at))
@@ -85,7 +94,10 @@ func (s *testClient) handleCommandMessage(m protocol.Message) {
 	name, _ := protocol.ParseStream(m.Stream)
 	to := s.conn
 	s.failOnError(s.fixture.registry.Submit(context.Background(), name.Meeting, engine.Command{
-		Key: engine.CommandKey{PersonID: s.personID, ClientID: "c-" + s.personID, CommandID: m.Command}, Actor: meeting.Actor{Person: meeting.PersonID(s.personID)}, Payload: cmd, AfterCommandID: m.PreviousCommandID,
+		Key:            engine.CommandKey{PersonID: s.personID, ClientID: "c-" + s.personID, CommandID: m.Command},
+		Actor:          meeting.Actor{Person: meeting.PersonID(s.personID)},
+		Payload:        cmd,
+		AfterCommandID: m.PreviousCommandID,
 		OnResult: func(r engine.CommandResult) {
 			a := protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, PositionsAfterCommand: r.Positions}
 			if r.Code != "" {

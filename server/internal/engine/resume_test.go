@@ -118,7 +118,9 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 			return takeStreamMessage(t, r)
 		}
 		for _, m := range []protocol.Message{
-			subscribe("member", item, "epoch-0", seq+1), subscribe("outsider", item, fx.firstEpoch, seq+1), subscribe("member", item, fx.firstEpoch, seq),
+			subscribe("member", item, "epoch-0", seq+1),
+			subscribe("outsider", item, fx.firstEpoch, seq+1),
+			subscribe("member", item, fx.firstEpoch, seq),
 		} {
 			if m.Epoch == "" && m.Code == "" || renewals > 0 || fx.registry.Epoch().Name() != fx.firstEpoch {
 				t.Errorf("epoch was renewed by %+v, want no renewal", m)
@@ -161,9 +163,18 @@ func TestNoResumeAcrossPublicTitleChange(t *testing.T) { // [R4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
 		fx.mustSubmit("desk", "m1", meeting.Publish{})
-		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}})
+		fx.mustSubmit("desk", "m1", meeting.AddItem{
+			ID:      "i9",
+			Type:    meeting.ItemOther,
+			Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"},
+		})
 		before := fx.view("member", "m1")["meeting/m1"]
-		fx.mustSubmit("desk", "m1", meeting.ChangeItem{ID: "i9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"}, Minutes: 5})
+		fx.mustSubmit("desk", "m1", meeting.ChangeItem{
+			ID:      "i9",
+			Type:    meeting.ItemOther,
+			Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"},
+			Minutes: 5,
+		})
 		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i9", Restricted: true})
 		fx.mustSubmit("desk", "m1", meeting.MoveItem{ID: "i1"})
 		for _, when := range []string{"live", "after a crash"} {

@@ -55,8 +55,12 @@ type RosterActor struct {
 
 func openRosterActor(ctx context.Context, epoch *LogEpochTracker, options Options) (*RosterActor, error) {
 	ra := &RosterActor{
-		options: options, store: newStreamStore(rosterModel, options, epoch), seqByOutsider: map[Subscriber]uint64{},
-		quit: make(chan struct{}), done: make(chan struct{}), meetingListChanged: make(chan struct{}, 1),
+		options:            options,
+		store:              newStreamStore(rosterModel, options, epoch),
+		seqByOutsider:      map[Subscriber]uint64{},
+		quit:               make(chan struct{}),
+		done:               make(chan struct{}),
+		meetingListChanged: make(chan struct{}, 1),
 	}
 	var err error
 	if ra.stream, err = ra.store.load(ctx, protocol.RoomStream); err != nil {
@@ -164,7 +168,8 @@ func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
 	case roster.SetPerson:
 		old, exists := ra.State().People[c.Person.ID]
 		p := c.Person
-		return exists && (old.Name != p.Name || old.Order != p.Order || old.Honorific != p.Honorific || old.Position != p.Position || old.Unit != p.Unit)
+		return exists &&
+			(old.Name != p.Name || old.Order != p.Order || old.Honorific != p.Honorific || old.Position != p.Position || old.Unit != p.Unit)
 	}
 	return false
 }
@@ -195,7 +200,10 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 			batch.People = append(batch.People, p)
 		}
 	}
-	publish := func() { ra.size = size; ra.publishState(change.after) }
+	publish := func() {
+		ra.size = size
+		ra.publishState(change.after)
+	}
 	if err := ra.store.commit(batch, []*streamChange[roster.State]{change}, publish); err != nil {
 		return fmt.Errorf("save roster: %w", err)
 	}
@@ -218,8 +226,9 @@ func (ra *RosterActor) notifyMeetingListChanged() {
 func (ra *RosterActor) broadcastMeetingsChanged() {
 	_ = ra.store.exclusively(context.Background(), func() error { // fails only after close
 		msg := protocol.Message{
-			Type: protocol.TypePresence, Stream: protocol.RoomStream,
-			Body: []byte(`{"kind":"` + protocol.PresenceKindMeetingListChanged + `"}`),
+			Type:   protocol.TypePresence,
+			Stream: protocol.RoomStream,
+			Body:   []byte(`{"kind":"` + protocol.PresenceKindMeetingListChanged + `"}`),
 		}
 		ra.store.broadcast(ra.stream.feed, msg)
 		for sub := range ra.seqByOutsider {

@@ -123,11 +123,20 @@ func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
 		defer cancel()
 		release := fx.log.blockAppends()
 		fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
-		go func() { time.Sleep(2 * time.Second); release() }()
+		go func() {
+			time.Sleep(2 * time.Second)
+			release()
+		}()
 		done := make(chan error, 3)
 		go func() { done <- fx.registry.Roster().Do(ctx, ownerActor, setPersonByIDCommand("new", true)) }()
-		go func() { _, err := fx.registry.View(ctx, "head", "m1"); done <- err }()
-		go func() { _, _, err := fx.registry.PageBounds(ctx, "head", "m1", "i1", "d1"); done <- err }()
+		go func() {
+			_, err := fx.registry.View(ctx, "head", "m1")
+			done <- err
+		}()
+		go func() {
+			_, _, err := fx.registry.PageBounds(ctx, "head", "m1", "i1", "d1")
+			done <- err
+		}()
 		for range 3 {
 			if err := <-done; !errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("%v", err)
@@ -162,7 +171,9 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		r := fx.newSubscriberTo("member", "room")
 		r.takeMessages(t)
 		fx.createDraft()
-		fx.mustSubmit("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp sau", Starts: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}})
+		fx.mustSubmit("desk", "m2", meeting.Create{
+			Description: meeting.Description{Title: "Họp sau", Starts: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)},
+		})
 		time.Sleep(time.Second)
 		expectMessages(t, "many changes", r.takeMessages(t), "presence room meeting_list_changed")
 		ids := func(who string) (out []string) {
@@ -178,7 +189,15 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		assertEqual(t, "member", ids("member"), []string{"m1"})
 		assertEqual(t, "outsider", ids("outsider"), []string(nil))
 		row := fx.registry.Meetings("head")[0]
-		want := protocol.MeetingSummary{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "published", Items: 3, Changed: row.Changed, Roles: []string{"chair"}, RSVP: protocol.RSVPNone}
+		want := protocol.MeetingSummary{
+			ID:      "m1",
+			Title:   "Phiên họp thường kỳ",
+			Phase:   "published",
+			Items:   3,
+			Changed: row.Changed,
+			Roles:   []string{"chair"},
+			RSVP:    protocol.RSVPNone,
+		}
 		assertEqual(t, "line", row, want)
 		list := fx.registry.Meetings("desk")
 		fx.reopen()

@@ -15,13 +15,19 @@ func TestSealedBallotsAreUnreadable(t *testing.T) {
 		fx.openSitting()
 		r := fx.newSubscriberTo("head", "meeting/m1", "item/m1/i1")
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, Poll: poll.Poll{
-			Method: poll.Approve, Mode: poll.NamesShownAfterResult, Rule: poll.Rule{Set: poll.RuleSetCustom, Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}},
+			Method:       poll.Approve,
+			Mode:         poll.NamesShownAfterResult,
+			Rule:         poll.Rule{Set: poll.RuleSetCustom, Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}},
 			Options:      []poll.Option{{Key: "agree", Side: poll.For}, {Key: "disagree", Side: poll.Against}},
 			AllowRemarks: true,
 		}}
 		fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 		fx.mustSubmit("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
-		fx.submitAndWait("member", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "chưa đồng tình"}})
+		fx.submitAndWait("member", "m1", meeting.CastVote{
+			Item:   "i1",
+			Vote:   "v1",
+			Ballot: poll.Ballot{Marks: []int{1}, Remark: "chưa đồng tình"},
+		})
 		fx.submitAndWait("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		for _, m := range r.takeMessages(t) {
 			s := string(m.Body) + string(m.Snapshot)

@@ -34,7 +34,9 @@ type MeetingFilter struct {
 }
 
 func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
-	return (f.After.IsZero() || !m.Starts.Before(f.After)) && (f.Before.IsZero() || m.Starts.Before(f.Before)) && (f.Kind == "" || f.Kind == m.Kind) &&
+	return (f.After.IsZero() || !m.Starts.Before(f.After)) &&
+		(f.Before.IsZero() || m.Starts.Before(f.Before)) &&
+		(f.Kind == "" || f.Kind == m.Kind) &&
 		(f.Body == "" || f.Body == m.Body)
 }
 
@@ -125,8 +127,15 @@ func (m SearchableMeeting) SearchHitForPage(d ReadableFile, page int) protocol.M
 		return hit
 	}
 	doc, _ := m.indexedMeeting.state.Contents[d.Item].Document(d.Document)
-	return protocol.MeetingHit{In: protocol.HitInPage, Item: string(d.Item), Number: m.indexedMeeting.state.ItemNumber(d.Item), Title: doc.Title,
-		Document: string(d.Document), Version: d.Version, Page: page}
+	return protocol.MeetingHit{
+		In:       protocol.HitInPage,
+		Item:     string(d.Item),
+		Number:   m.indexedMeeting.state.ItemNumber(d.Item),
+		Title:    doc.Title,
+		Document: string(d.Document),
+		Version:  d.Version,
+		Page:     page,
+	}
 }
 
 // indexedMeeting is the search index of a meeting, with the state needed for access checks.
@@ -139,8 +148,16 @@ type indexedMeeting struct {
 // newIndexedMeeting builds a search entry from only the parts of s that search needs. Keeping the strokes and votes of
 // hundreds of meetings would use too much memory.
 func newIndexedMeeting(s meeting.State, stateVersion uint64) *indexedMeeting {
-	trimmed := meeting.State{Description: s.Description, Phase: s.Phase, People: s.People, Agenda: s.Agenda, Items: s.Items, Official: s.Official,
-		Consultation: s.Consultation, Contents: make(map[meeting.ItemID]meeting.Content, len(s.Contents))}
+	trimmed := meeting.State{
+		Description:  s.Description,
+		Phase:        s.Phase,
+		People:       s.People,
+		Agenda:       s.Agenda,
+		Items:        s.Items,
+		Official:     s.Official,
+		Consultation: s.Consultation,
+		Contents:     make(map[meeting.ItemID]meeting.Content, len(s.Contents)),
+	}
 	for id, c := range s.Contents {
 		trimmed.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents, Official: c.Official}
 	}

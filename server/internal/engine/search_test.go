@@ -68,7 +68,12 @@ func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
 			if step.c.Kind() == "sitting.end" {
 				fx.registry.Close()
 				fx.open()
-				assertEqual(t, "after a start", fx.search("deputy", "kin", engine.MeetingFilter{}), []string{"m1: item i2", "m1: document i2"})
+				assertEqual(
+					t,
+					"after a start",
+					fx.search("deputy", "kin", engine.MeetingFilter{}),
+					[]string{"m1: item i2", "m1: document i2"},
+				)
 				fx.checkSearchMatchesAccess("after a start")
 			}
 		}
@@ -83,11 +88,17 @@ func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
 func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		fx.mustSubmit("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Ba", Unit: "Sở Tài chính"}})
+		fx.mustSubmit("desk", "m1", meeting.ChangeItem{
+			ID:      "i3",
+			Type:    meeting.ItemOther,
+			Details: meeting.ItemDetails{Title: "Ba", Unit: "Sở Tài chính"},
+		})
 		fx.mustSubmit("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Giao lập phương án cũ"})
 		fx.mustSubmit("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện."})
 		starts := time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
-		fx.mustSubmit("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Họp giao ban", Kind: "Giao ban", Place: "Phòng họp số 2", Starts: starts}})
+		fx.mustSubmit("desk", "m2", meeting.Create{
+			Description: meeting.Description{Title: "Họp giao ban", Kind: "Giao ban", Place: "Phòng họp số 2", Starts: starts},
+		})
 		for _, c := range []struct {
 			who, phrase string
 			filter      engine.MeetingFilter
@@ -116,8 +127,15 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 		}
 		q := query("chu truong")
 		_ = fx.registry.Search(context.Background(), "member", engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
-			assertEqual(t, "the place", m.FindText(q, 9), []protocol.MeetingHit{{In: protocol.HitInConclusion, Item: "i1", Number: "1", Title: "Một",
-				Before: "Thống nhất", Match: "chủ trương.", After: "Giao Sở Xây dựng hoàn thiện."}})
+			assertEqual(t, "the place", m.FindText(q, 9), []protocol.MeetingHit{{
+				In:     protocol.HitInConclusion,
+				Item:   "i1",
+				Number: "1",
+				Title:  "Một",
+				Before: "Thống nhất",
+				Match:  "chủ trương.",
+				After:  "Giao Sở Xây dựng hoàn thiện.",
+			}})
 			return false
 		})
 	})

@@ -86,7 +86,8 @@ type pendingSnapshot struct {
 // divisor is 0, it lists every stream that has changed.
 func (a *MeetingActor) snapshotsToSave(divisor int64) (out []pendingSnapshot) {
 	for name, f := range a.feedByStream {
-		if f.seq == f.storedSnapshot.seq || f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0 {
+		if f.seq == f.storedSnapshot.seq ||
+			f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0 {
 			continue
 		}
 		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(a.snapshotEncoder(name))})

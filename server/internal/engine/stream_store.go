@@ -62,8 +62,14 @@ func (c *streamChange[S]) append(e LogEntry) {
 }
 
 func newStreamStore[S snapshotter, E any](model streamModel[S, E], options Options, epoch *LogEpochTracker) *streamStore[S, E] {
-	return &streamStore[S, E]{model: model, options: options, epoch: epoch, lock: make(chan struct{}, 1),
-		streams: map[string]*storedStream[S]{}, receipts: newReceiptCache()}
+	return &streamStore[S, E]{
+		model:    model,
+		options:  options,
+		epoch:    epoch,
+		lock:     make(chan struct{}, 1),
+		streams:  map[string]*storedStream[S]{},
+		receipts: newReceiptCache(),
+	}
 }
 
 // exclusively runs f while no other caller does. Without running f, it returns ErrClosed or the error of ctx.

@@ -20,12 +20,26 @@ func submissionRequests(id string, s meeting.State) map[string][]protocol.Submis
 			continue
 		}
 		req := protocol.SubmissionRequest{
-			Meeting: id, Item: string(item), Title: s.ItemDetails(item).Title, MeetingTitle: s.Title, Starts: s.Starts,
-			Due: secretariatState.SubmissionRequest.Due, Awaited: s.AwaitsSubmission(item), Reminded: secretariatState.SubmissionRequest.RemindedAt,
+			Meeting:      id,
+			Item:         string(item),
+			Title:        s.ItemDetails(item).Title,
+			MeetingTitle: s.Title,
+			Starts:       s.Starts,
+			Due:          secretariatState.SubmissionRequest.Due,
+			Awaited:      s.AwaitsSubmission(item),
+			Reminded:     secretariatState.SubmissionRequest.RemindedAt,
 		}
 		for _, submission := range secretariatState.Submissions {
 			if submission.By == secretariatState.SubmissionRequest.From && submission.State != secretariat.Retracted {
-				req.Submissions = append(req.Submissions, protocol.Submission{ID: string(submission.ID), Hash: submission.Hash, Name: submission.Name, Pages: submission.Pages, At: submission.At, State: string(submission.State), Text: submission.ReturnReason})
+				req.Submissions = append(req.Submissions, protocol.Submission{
+					ID:    string(submission.ID),
+					Hash:  submission.Hash,
+					Name:  submission.Name,
+					Pages: submission.Pages,
+					At:    submission.At,
+					State: string(submission.State),
+					Text:  submission.ReturnReason,
+				})
 			}
 		}
 		if out == nil {

@@ -22,7 +22,9 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 		}
 		fx.mustSubmit("desk", "m1", meeting.RequestSubmission{Item: "i2", From: "member", Due: "2026-11-20"})
 		fx.mustSubmit("desk", "m1", meeting.RequestSubmission{Item: "i3", From: "guest", Due: "2026-11-19"})
-		assertEqual(t, "submission requests", fx.registry.SubmissionRequests("member"), []protocol.SubmissionRequest{{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true}})
+		assertEqual(t, "submission requests", fx.registry.SubmissionRequests("member"), []protocol.SubmissionRequest{
+			{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true},
+		})
 		if !fx.registry.MayUpload("member") || fx.registry.MayPrepareMeetings("member") || len(fx.registry.Meetings("member")) != 0 {
 			t.Error("submitter must be allowed to upload, and nothing more")
 		}

@@ -92,7 +92,11 @@ func (a *MeetingActor) unsubscribeThoseWithoutAccess() {
 			}
 			if frame == nil {
 				var err error
-				frame, err = a.encoder.encodeFrame(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: stream, Code: protocol.CodeNotFound})
+				frame, err = a.encoder.encodeFrame(protocol.Message{
+					Type:   protocol.TypeStreamAccessLost,
+					Stream: stream,
+					Code:   protocol.CodeNotFound,
+				})
 				if err != nil {
 					slog.Error("cannot encode dropped message", "stream", stream, "err", err)
 					return

@@ -50,15 +50,19 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	}
 	timedOut := !a.voteScheduler.chairAbsentSince.IsZero() && time.Since(a.voteScheduler.chairAbsentSince) >= chairAbsenceTimeout
 	if reportedAway && chairConnected || !reportedAway && timedOut {
-		a.issueServerCommand(fmt.Sprintf("chair-%d", a.eventTime().UnixMilli()), meeting.Actor{IsServer: true}, meeting.ReportChairConnection{Away: !reportedAway})
+		a.issueServerCommand(
+			fmt.Sprintf("chair-%d", a.eventTime().UnixMilli()),
+			meeting.Actor{IsServer: true},
+			meeting.ReportChairConnection{Away: !reportedAway},
+		)
 		return true, true
 	}
 	return true, false
 }
 
 // ReassignOrphanedMeetings repairs meetings after people were removed from the roster. It makes a room secretary the
-// secretary of each meeting that has none: remover, if they hold that role, or else the first by precedence. If nobody can read a restricted item, it gives a participant of
-// that meeting access. It is idempotent.
+// secretary of each meeting that has none: remover, if they hold that role, or else the first by precedence. If nobody
+// can read a restricted item, it gives a participant of that meeting access. It is idempotent.
 func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, remover roster.Person) error {
 	return reg.reassignOrphanedMeetings(ctx, remover, func(meetingSummaryBody) bool { return true })
 }
@@ -98,8 +102,11 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 	for id, removed := range removedByMeeting {
 		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
 			return actor.runOnActorGoroutine(ctx, func() {
-				actor.issueServerCommand(fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()), meeting.Actor{Person: successor.ID, IsServer: true, RemovedFromRoster: room.RemovedPersonIDs},
-					meeting.Reassign{Successor: meeting.Participant{}.WithDetailsOf(successor), Removed: removed})
+				actor.issueServerCommand(
+					fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()),
+					meeting.Actor{Person: successor.ID, IsServer: true, RemovedFromRoster: room.RemovedPersonIDs},
+					meeting.Reassign{Successor: meeting.Participant{}.WithDetailsOf(successor), Removed: removed},
+				)
 				actor.commit()
 			})
 		})

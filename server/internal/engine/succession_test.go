@@ -123,14 +123,24 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
 		fx.createDraft()
-		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "i4", Parent: "i2", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Kín, phần hai"}, Restricted: true})
+		fx.mustSubmit("desk", "m1", meeting.AddItem{
+			ID:         "i4",
+			Parent:     "i2",
+			Type:       meeting.ItemDecide,
+			Details:    meeting.ItemDetails{Title: "Kín, phần hai"},
+			Restricted: true,
+		})
 		owner := roster.Actor{IsOwner: true}
 		successor := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
 		if err := fx.registry.Roster().Do(ctx, owner, roster.SetPerson{Person: successor}); err != nil {
 			t.Fatal(err)
 		}
 		reads := func(who string, item meeting.ItemID) bool {
-			return fx.submitAndWait(who, "m1", meeting.ChangeItem{ID: item, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Thư ký đọc"}}).Code != "not_found"
+			return fx.submitAndWait(who, "m1", meeting.ChangeItem{
+				ID:      item,
+				Type:    meeting.ItemDecide,
+				Details: meeting.ItemDetails{Title: "Thư ký đọc"},
+			}).Code != "not_found"
 		}
 		removeFromRoster := func(who roster.PersonID) {
 			if err := fx.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: who}); err != nil {

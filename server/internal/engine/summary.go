@@ -51,17 +51,37 @@ type meetingSummaryBody struct {
 func summaryOf(id string, s meeting.State) ([]byte, error) {
 	b := meetingSummaryBody{
 		MeetingSummary: protocol.MeetingSummary{
-			ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase), Discarded: s.Discarded.Reason, Cancelled: s.Cancelled.Reason,
-			Starts: s.Starts, Ends: s.Ends, Items: len(s.Agenda), Body: s.Body, HostUnit: s.HostUnit, Purpose: string(s.Purpose),
-			TakenOver: protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At}, IsUnitDraft: s.IsUnitDraft,
-			FormOfAddress: unlessComrade(s.Address), WasMoved: !s.Rescheduled.At.IsZero(), IsPostponed: s.IsPostponed(),
+			ID:            id,
+			Title:         s.Title,
+			Kind:          s.Description.Kind,
+			Place:         s.Place,
+			Phase:         string(s.Phase),
+			Discarded:     s.Discarded.Reason,
+			Cancelled:     s.Cancelled.Reason,
+			Starts:        s.Starts,
+			Ends:          s.Ends,
+			Items:         len(s.Agenda),
+			Body:          s.Body,
+			HostUnit:      s.HostUnit,
+			Purpose:       string(s.Purpose),
+			TakenOver:     protocol.TakenOver{By: string(s.TakenOver.By), At: s.TakenOver.At},
+			IsUnitDraft:   s.IsUnitDraft,
+			FormOfAddress: unlessComrade(s.Address),
+			WasMoved:      !s.Rescheduled.At.IsZero(),
+			IsPostponed:   s.IsPostponed(),
 		},
-		RolesByPerson:  make(map[string][]string, len(s.People)),
-		RSVPByPerson:   map[string]string{},
-		HasPendingVote: hasPendingVote(s), HasDoubtfulTimes: len(s.ClockPeriods) > 0, SubmissionRequests: submissionRequests(id, s),
-		OfficialVersions: officialSummaries(s), OfficialAtByPerson: officialTimesByPerson(s),
-		UnitInvitations: unitInvitationsOf(s), Preparers: preparersOf(s), Confidential: confidentialFilesOf(id, s),
-		Content: contentDigestsOf(s), OfficialFiles: officialFilesOf(s),
+		RolesByPerson:      make(map[string][]string, len(s.People)),
+		RSVPByPerson:       map[string]string{},
+		HasPendingVote:     hasPendingVote(s),
+		HasDoubtfulTimes:   len(s.ClockPeriods) > 0,
+		SubmissionRequests: submissionRequests(id, s),
+		OfficialVersions:   officialSummaries(s),
+		OfficialAtByPerson: officialTimesByPerson(s),
+		UnitInvitations:    unitInvitationsOf(s),
+		Preparers:          preparersOf(s),
+		Confidential:       confidentialFilesOf(id, s),
+		Content:            contentDigestsOf(s),
+		OfficialFiles:      officialFilesOf(s),
 	}
 	if s.Purpose.IsShelf() {
 		b.Items = 0 // otherwise each new folder would make all devices fetch the list again
@@ -101,7 +121,8 @@ func affectsSummary(e meeting.Event) bool {
 		return false
 	}
 	switch e.Body.(type) {
-	case meeting.PageShown, meeting.PresenterSet, meeting.PresenterRequested, meeting.PresenterRequestCancelled, meeting.FollowersRecalled, meeting.FollowersHeld,
+	case meeting.PageShown, meeting.PresenterSet, meeting.PresenterRequested, meeting.PresenterRequestCancelled,
+		meeting.FollowersRecalled, meeting.FollowersHeld,
 		meeting.VoteSeatChanged, meeting.VoterParticipated, meeting.VoteCast, meeting.VotersReminded,
 		meeting.PresenceRecorded, meeting.SeatAssigned, meeting.AnnouncementMade,
 		meeting.FloorRequested, meeting.FloorRequestCancelled, meeting.FloorRequestMoved, meeting.FloorGiven, meeting.SpeechEnded:
@@ -204,7 +225,9 @@ func (reg *Registry) takeoverCandidates(person string, purpose meeting.Purpose) 
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
 	for id, s := range reg.summaryByMeeting {
-		if s.body.Purpose != string(purpose) || s.body.Discarded != "" || isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod {
+		if s.body.Purpose != string(purpose) ||
+			s.body.Discarded != "" ||
+			isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod {
 			continue
 		}
 		secretaries := []string{}
@@ -217,8 +240,15 @@ func (reg *Registry) takeoverCandidates(person string, purpose meeting.Purpose) 
 			continue
 		}
 		slices.Sort(secretaries)
-		out = append(out, protocol.TakeoverCandidate{ID: id, Title: s.body.Title, Phase: s.body.Phase, Starts: s.body.Starts, Secretaries: secretaries,
-			Purpose: s.body.Purpose, IsUnitDraft: s.body.IsUnitDraft})
+		out = append(out, protocol.TakeoverCandidate{
+			ID:          id,
+			Title:       s.body.Title,
+			Phase:       s.body.Phase,
+			Starts:      s.body.Starts,
+			Secretaries: secretaries,
+			Purpose:     s.body.Purpose,
+			IsUnitDraft: s.body.IsUnitDraft,
+		})
 	}
 	slices.SortFunc(out, func(a, b protocol.TakeoverCandidate) int {
 		if closed := isClosed(a.Phase); closed != isClosed(b.Phase) {
@@ -262,7 +292,8 @@ func (reg *Registry) cacheSummary(s StoredMeetingSummary) error {
 	defer reg.mu.Unlock()
 	previous := reg.summaryByMeeting[s.MeetingID].body
 	interrupted := previous.Phase != e.body.Phase && isSittingInterrupted(e.body.Phase)
-	if previous.Phase != "" && (interrupted || countNumbersAndIssues(e.body.OfficialVersions) > countNumbersAndIssues(previous.OfficialVersions)) {
+	if previous.Phase != "" &&
+		(interrupted || countNumbersAndIssues(e.body.OfficialVersions) > countNumbersAndIssues(previous.OfficialVersions)) {
 		reg.urgentChangeCount++
 	}
 	if previous.Phase != string(meeting.Draft) && previous.schedule() != e.body.schedule() {

@@ -15,11 +15,15 @@ import (
 func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
-		err := fx.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetPerson{Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true}})
+		err := fx.registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetPerson{
+			Person: roster.Person{ID: "outsider", Name: "Văn thư", Admin: true},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
-		assertEqual(t, "takeover candidates", fx.registry.TakeoverCandidates("outsider"), []protocol.TakeoverCandidate{{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}}})
+		assertEqual(t, "takeover candidates", fx.registry.TakeoverCandidates("outsider"), []protocol.TakeoverCandidate{
+			{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}},
+		})
 		if r := fx.submitAndWait("member", "m1", meeting.TakeOver{}); r.Code != protocol.CodeNotFound {
 			t.Errorf("a member takes over a draft: %+v", r)
 		}
@@ -37,7 +41,12 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 				t.Errorf("%s: unexpected TakenOver %+v", who, got)
 			}
 		}
-		assertEqual(t, "takeover candidates of the meeting's secretary", fx.registry.TakeoverCandidates("desk"), []protocol.TakeoverCandidate(nil))
+		assertEqual(
+			t,
+			"takeover candidates of the meeting's secretary",
+			fx.registry.TakeoverCandidates("desk"),
+			[]protocol.TakeoverCandidate(nil),
+		)
 	})
 }
 
@@ -48,7 +57,13 @@ func TestFinishedMeetingCanBeTakenOver(t *testing.T) { // [C35] [H14]
 		fx.openSitting()
 		fx.mustSubmit("head", "m1", meeting.EndSitting{})
 		fx.mustSubmit("head", "m1", meeting.Close{})
-		fx.mustSubmit("desk", "m2", meeting.Create{Description: meeting.Description{Title: "Giao ban", Starts: fx.registry.Now().Add(time.Hour), Ends: fx.registry.Now().Add(2 * time.Hour)}})
+		fx.mustSubmit("desk", "m2", meeting.Create{
+			Description: meeting.Description{
+				Title:  "Giao ban",
+				Starts: fx.registry.Now().Add(time.Hour),
+				Ends:   fx.registry.Now().Add(2 * time.Hour),
+			},
+		})
 		offered := func() (ids []string) {
 			for _, m := range fx.registry.TakeoverCandidates("outsider") {
 				ids = append(ids, m.ID+" "+m.Phase)

@@ -14,7 +14,10 @@ func TestDecodeTasksSortsManyRows(t *testing.T) {
 	rows := make([]engine.TaskRow, 2500)
 	start := time.Date(2027, 1, 4, 0, 0, 0, 0, time.UTC)
 	for i := range rows {
-		rows[i] = engine.TaskRow{TaskID: fmt.Sprint(i), Body: fmt.Appendf(nil, `{"id":"%d","assigned_at":%q}`, i, start.Add(-time.Duration(i)*time.Minute).Format(time.RFC3339))}
+		rows[i] = engine.TaskRow{
+			TaskID: fmt.Sprint(i),
+			Body:   fmt.Appendf(nil, `{"id":"%d","assigned_at":%q}`, i, start.Add(-time.Duration(i)*time.Minute).Format(time.RFC3339)),
+		}
 	}
 	all, err := engine.DecodeTasks(rows)
 	if err != nil || len(all) != len(rows) {

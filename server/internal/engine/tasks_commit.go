@@ -76,7 +76,13 @@ func taskRowOf(t task.Task) (TaskRow, error) {
 	t.Result = task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.ReportedDoneAt()}
 	t.Steps = nil
 	row := TaskRow{
-		TaskID: string(t.ID), RootTaskID: string(t.Root), AssignerID: string(t.Assigner.Person), MeetingID: t.Source.Meeting, DueDate: t.Due, Finished: t.IsFinished(), ChangedAt: t.UpdatedAt,
+		TaskID:     string(t.ID),
+		RootTaskID: string(t.Root),
+		AssignerID: string(t.Assigner.Person),
+		MeetingID:  t.Source.Meeting,
+		DueDate:    t.Due,
+		Finished:   t.IsFinished(),
+		ChangedAt:  t.UpdatedAt,
 	}
 	if row.RootTaskID == "" {
 		row.RootTaskID = row.TaskID

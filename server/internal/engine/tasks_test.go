@@ -35,7 +35,13 @@ func (fx *fixture) mustDoTasks(person string, all ...task.Command) {
 }
 
 func assignTaskCommand(lead roster.PersonID) task.Assign {
-	return task.Assign{Ref: firstTaskRef, Description: "Trình phương án", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: lead, Name: "Ai đó"}, Source: task.Source{Meeting: "m1", Item: "i1"}}
+	return task.Assign{
+		Ref:         firstTaskRef,
+		Description: "Trình phương án",
+		Assigner:    task.Party{Person: "head"},
+		Assignee:    task.Party{Person: lead, Name: "Ai đó"},
+		Source:      task.Source{Meeting: "m1", Item: "i1"},
+	}
 }
 
 // tasksOf returns the task list that a newly connected client receives.
@@ -71,7 +77,10 @@ func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 			t.Errorf("given by %q for %q", messages[0].By, messages[0].For)
 		}
 		must(t, fx.registry.Unsubscribe(context.Background(), member, "tasks/member"))
-		fx.mustDoTasks("member", task.Accept{Ref: firstTaskRef}, task.Submit{Ref: firstTaskRef, Message: task.Message{Step: "s1", Text: "Xong"}})
+		fx.mustDoTasks("member", task.Accept{Ref: firstTaskRef}, task.Submit{
+			Ref:     firstTaskRef,
+			Message: task.Message{Step: "s1", Text: "Xong"},
+		})
 		fx.mustDoTasks("head", task.Confirm{Ref: firstTaskRef, Result: "s1"})
 		expectMessages(t, "away", member.takeMessages(t))
 		at := protocol.Position{Stream: "tasks/member", Epoch: fx.registry.Epoch().Name(), Seq: 1}
@@ -124,7 +133,10 @@ func TestServerOverwritesUntrustedTaskFields(t *testing.T) { // [C7] [Z2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		file := func(c string) task.Command {
-			return task.Report{Ref: firstTaskRef, Message: task.Message{Step: "s1", Files: []task.File{{Hash: fakeHash(c), Name: "a.pdf", Pages: 77}}}}
+			return task.Report{
+				Ref:     firstTaskRef,
+				Message: task.Message{Step: "s1", Files: []task.File{{Hash: fakeHash(c), Name: "a.pdf", Pages: 77}}},
+			}
 		}
 		hidden := assignTaskCommand("member")
 		own := assignTaskCommand("member")
@@ -180,7 +192,10 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 		saved, err := fx.log.Load(context.Background(), "room", 0)
 		must(t, err)
 		fx.registry.Close()
-		must(t, fx.log.Append(context.Background(), engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{{Stream: "room", Seq: uint64(len(saved.Entries)) + 1, At: saved.LastEntryAt, Body: body}}}))
+		must(t, fx.log.Append(context.Background(), engine.LogWriteBatch{
+			Owner:   "room",
+			Entries: []engine.LogEntry{{Stream: "room", Seq: uint64(len(saved.Entries)) + 1, At: saved.LastEntryAt, Body: body}},
+		}))
 		fx.open()
 		synctest.Wait()
 		got, _ := fx.tasksOf("head").Task("t1")

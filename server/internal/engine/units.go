@@ -60,7 +60,10 @@ func (reg *Registry) FindMeetings(viewer string, filter MeetingFilter) []protoco
 	out := []protocol.UnitMeeting{}
 	for _, s := range summaries {
 		_, takesPart := s.body.RolesByPerson[filter.Person]
-		if s.body.Discarded != "" || s.body.Purpose != string(filter.Purpose) || !filter.matches(s.body.MeetingSummary) || filter.Person != "" && !takesPart {
+		if s.body.Discarded != "" ||
+			s.body.Purpose != string(filter.Purpose) ||
+			!filter.matches(s.body.MeetingSummary) ||
+			filter.Person != "" && !takesPart {
 			continue
 		}
 		m := s.withUnits(viewer, structure)
@@ -77,7 +80,10 @@ func (reg *Registry) FindMeetings(viewer string, filter MeetingFilter) []protoco
 // withUnits adds the attending and preparing units to a summary. They are not stored, because positions can be entered
 // after the meeting.
 func (s cachedMeetingSummary) withUnits(viewer string, structure org.State) protocol.UnitMeeting {
-	m := protocol.UnitMeeting{Invitations: maps.Clone(s.body.UnitInvitations), AttendingUnits: slices.Collect(maps.Keys(s.body.UnitInvitations))}
+	m := protocol.UnitMeeting{
+		Invitations:    maps.Clone(s.body.UnitInvitations),
+		AttendingUnits: slices.Collect(maps.Keys(s.body.UnitInvitations)),
+	}
 	m.MeetingSummary, m.Visible = s.body.summaryForPerson(viewer, s.StoredMeetingSummary)
 	if !m.Visible {
 		m.MeetingSummary = s.body.MeetingSummary
@@ -99,9 +105,13 @@ func (s cachedMeetingSummary) withUnits(viewer string, structure org.State) prot
 
 func (f MeetingFilter) matchesUnits(structure org.State, m protocol.UnitMeeting) bool {
 	has := func(role protocol.UnitRole, units ...org.UnitID) bool {
-		return (f.UnitRole == "" || f.UnitRole == role) && slices.ContainsFunc(units, func(u org.UnitID) bool { return structure.IsWithin(u, f.UnitID) })
+		return (f.UnitRole == "" || f.UnitRole == role) &&
+			slices.ContainsFunc(units, func(u org.UnitID) bool { return structure.IsWithin(u, f.UnitID) })
 	}
-	return f.UnitID == "" || has(protocol.UnitHosts, m.HostUnit) || has(protocol.UnitAttends, m.AttendingUnits...) || has(protocol.UnitPrepares, m.PreparingUnits...)
+	return f.UnitID == "" ||
+		has(protocol.UnitHosts, m.HostUnit) ||
+		has(protocol.UnitAttends, m.AttendingUnits...) ||
+		has(protocol.UnitPrepares, m.PreparingUnits...)
 }
 
 // UnitMeetings is like FindMeetings, but lists only what viewer may know: their own meetings and, for a room secretary
@@ -134,7 +144,9 @@ func (reg *Registry) OpenUnitInvitations() (out []OpenUnitInvitation) {
 	defer reg.mu.Unlock()
 	for _, s := range reg.summaryByMeeting {
 		for unit, named := range s.body.UnitInvitations {
-			if len(named) == 0 && s.body.Phase == string(meeting.Published) && (s.body.Starts.IsZero() || org.DateOf(s.body.Starts) >= today) {
+			if len(named) == 0 &&
+				s.body.Phase == string(meeting.Published) &&
+				(s.body.Starts.IsZero() || org.DateOf(s.body.Starts) >= today) {
 				out = append(out, OpenUnitInvitation{s.body.MeetingSummary, unit})
 			}
 		}
@@ -145,7 +157,9 @@ func (reg *Registry) OpenUnitInvitations() (out []OpenUnitInvitation) {
 // UnansweredUnitInvitations counts the open invitations to the units that person administers.
 func (reg *Registry) UnansweredUnitInvitations(person string) int {
 	structure := reg.rosterActor.State().Org
-	return len(slices.DeleteFunc(reg.OpenUnitInvitations(), func(i OpenUnitInvitation) bool { return !structure.Administers(roster.PersonID(person), i.Unit) }))
+	return len(slices.DeleteFunc(reg.OpenUnitInvitations(), func(i OpenUnitInvitation) bool {
+		return !structure.Administers(roster.PersonID(person), i.Unit)
+	}))
 }
 
 // HasMeetingRights reports whether a person may do or read more than a guest whom a unit has named: they take part in
@@ -169,9 +183,10 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 			return false, err
 		}
 		p, takesPart := s.People[person]
-		hasRights = takesPart && (!p.WholeMeetingGuest || p.StandInFor != "") || slices.ContainsFunc(s.Agenda, func(id meeting.ItemID) bool {
-			return s.Items[id].Restricted && slices.Contains(s.Items[id].Audience, person)
-		})
+		hasRights = takesPart && (!p.WholeMeetingGuest || p.StandInFor != "") ||
+			slices.ContainsFunc(s.Agenda, func(id meeting.ItemID) bool {
+				return s.Items[id].Restricted && slices.Contains(s.Items[id].Audience, person)
+			})
 	}
 	return hasRights, nil
 }
@@ -203,7 +218,9 @@ func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 	for id, s := range reg.summaryByMeeting {
 		phase := meeting.Phase(s.body.Phase)
 		isPast := meeting.Description{Starts: s.body.Starts}.Day(now) < org.DateOf(now)
-		if (phase == meeting.Draft || phase == meeting.Published && !isPast) && s.body.Discarded == "" && !meeting.Purpose(s.body.Purpose).IsShelf() {
+		if (phase == meeting.Draft || phase == meeting.Published && !isPast) &&
+			s.body.Discarded == "" &&
+			!meeting.Purpose(s.body.Purpose).IsShelf() {
 			ids = append(ids, id)
 		}
 	}
@@ -212,7 +229,12 @@ func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
 			return actor.runOnActorGoroutine(ctx, func() {
 				room := reg.rosterActor.State()
-				sender := meeting.Actor{Person: by, IsServer: true, Roster: room, RemovedFromRoster: room.RemovedPersonIDs}
+				sender := meeting.Actor{
+					Person:            by,
+					IsServer:          true,
+					Roster:            room,
+					RemovedFromRoster: room.RemovedPersonIDs,
+				}
 				if events, _ := meeting.Decide(actor.state, sender, meeting.FollowOffice{}, now); len(events) > 0 { // spares a receipt
 					actor.issueServerCommand("office-"+uuid.NewString(), sender, meeting.FollowOffice{})
 					actor.commit()

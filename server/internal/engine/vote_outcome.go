@@ -25,7 +25,11 @@ func (reg *Registry) VoteOutcome(ctx context.Context, person, id, item, vote str
 		if !found {
 			return
 		}
-		out.BallotTimes = visibleBallotTimes(actor.state.Sealed[itemID].Votes[out.Voting.ID].CastTimes, meeting.PersonID(person), out.VoteView)
+		out.BallotTimes = visibleBallotTimes(
+			actor.state.Sealed[itemID].Votes[out.Voting.ID].CastTimes,
+			meeting.PersonID(person),
+			out.VoteView,
+		)
 	})
 	if err != nil {
 		return report, false, err // the actor may still be writing to out

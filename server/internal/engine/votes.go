@@ -407,7 +407,12 @@ func (a *MeetingActor) refuseSecretVoteWithoutKey(c meeting.Command) *meeting.Re
 }
 
 // fillSecretVoteKey fills in the key of a secret vote that is being opened. A client-supplied key is ignored.
-func (reg *Registry) fillSecretVoteKey(ctx context.Context, actor *MeetingActor, c meeting.OpenVote, person meeting.PersonID) (meeting.OpenVote, error) {
+func (reg *Registry) fillSecretVoteKey(
+	ctx context.Context,
+	actor *MeetingActor,
+	c meeting.OpenVote,
+	person meeting.PersonID,
+) (meeting.OpenVote, error) {
 	c.Key = ""
 	var secret bool
 	err := actor.runOnActorGoroutine(ctx, func() {

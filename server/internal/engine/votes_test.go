@@ -87,8 +87,11 @@ func listedBallot(token byte, mark int) poll.ListedBallot {
 func (fx *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
 	fx.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
+	plan := meeting.VotePlan{
+		Question: "Thông qua?",
+		Electors: meeting.Members,
+		Poll:     poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
+	}
 	if change != nil {
 		change(&plan)
 	}
@@ -298,13 +301,25 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
+		plan := meeting.VotePlan{
+			Question: "Thông qua?",
+			Electors: meeting.Members,
+			Poll: poll.Poll{
+				Method:  poll.Approve,
+				Mode:    poll.Secret,
+				Options: poll.StandardAnswers(poll.AnswerSetLaw, false),
+				Rule:    rule,
+			},
+		}
 		for _, at := range []struct {
 			item meeting.ItemID
 			vote meeting.VoteID
 		}{{"a", "b-c"}, {"a-b", "c"}} {
-			fx.mustSubmit("desk", "m1", meeting.AddItem{ID: at.item, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: string(at.item)}})
+			fx.mustSubmit("desk", "m1", meeting.AddItem{
+				ID:      at.item,
+				Type:    meeting.ItemDecide,
+				Details: meeting.ItemDetails{Title: string(at.item)},
+			})
 			fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: at.item, Vote: at.vote, Plan: plan})
 			fx.mustSubmit("head", "m1", meeting.SetItemState{Item: at.item, To: meeting.Running})
 			fx.mustSubmit("head", "m1", meeting.OpenVote{Item: at.item, Vote: at.vote})
@@ -475,7 +490,11 @@ func TestConcurrentVoteOpenAndCloseLosesNoBallot(t *testing.T) {
 			fx.openVote(poll.NamesShownAfterResult, nil)
 			var wait []<-chan engine.CommandResult
 			for _, who := range []string{"head", "deputy", "member"} {
-				wait = append(wait, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}}))
+				wait = append(wait, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{
+					Item:   "i1",
+					Vote:   "v1",
+					Ballot: poll.Ballot{Marks: []int{0}},
+				}))
 				fx.send(fx.nextCommandKey("head"), "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				if who == "deputy" {
 					fx.send(fx.nextCommandKey("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})

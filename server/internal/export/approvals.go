@@ -63,7 +63,9 @@ func (a *Approvals) CountWaiting(ctx context.Context, p roster.Person) (int, err
 		return 0, nil
 	}
 	all, err := a.List(ctx)
-	return len(slices.DeleteFunc(all.Requests, func(r protocol.ExportApproval) bool { return r.ApprovedBy != "" || r.RequestedBy == string(p.ID) })), err
+	return len(slices.DeleteFunc(all.Requests, func(r protocol.ExportApproval) bool {
+		return r.ApprovedBy != "" || r.RequestedBy == string(p.ID)
+	})), err
 }
 
 // Request asks for approval on behalf of a room secretary. It replaces that person's earlier request.
@@ -143,5 +145,10 @@ func (a *Approvals) save(ctx context.Context, action string, r protocol.ExportAp
 
 func (a *Approvals) record(ctx context.Context, action, requester string) error {
 	name := a.Registry.Roster().State().People[roster.PersonID(requester)].Name
-	return a.AuditLog.Record(ctx, audit.Entry{Action: action, Category: protocol.AuditDocuments, Object: requester, Title: name})
+	return a.AuditLog.Record(ctx, audit.Entry{
+		Action:   action,
+		Category: protocol.AuditDocuments,
+		Object:   requester,
+		Title:    name,
+	})
 }

@@ -23,9 +23,13 @@ import (
 func (j *Job) checkDossier() error {
 	documents := j.ExportRequest.Documents
 	switch d := j.Dossier; {
-	case !protocol.ValidDossierCode(d.Office) || !protocol.ValidDossierCode(d.Number) || d.Retention < 1 || d.Retention > protocol.MaxRetention:
+	case !protocol.ValidDossierCode(d.Office) ||
+		!protocol.ValidDossierCode(d.Number) ||
+		d.Retention < 1 ||
+		d.Retention > protocol.MaxRetention:
 		return refuse(meeting.Invalid, "dossier")
-	case len(documents) > protocol.MaxDossierDocuments, slices.ContainsFunc(documents, func(d protocol.DossierDocument) bool { return !d.IsValid() }):
+	case len(documents) > protocol.MaxDossierDocuments,
+		slices.ContainsFunc(documents, func(d protocol.DossierDocument) bool { return !d.IsValid() }):
 		return refuse(meeting.Invalid, "documents")
 	}
 	return nil
@@ -59,7 +63,8 @@ type dossierEntry struct {
 
 // listArchive returns the documents of a closed meeting's dossier, and warns of those that it leaves out.
 func (j *Job) listArchive(s meeting.State, data generator.MeetingData) ([]dossierEntry, error) {
-	if !slices.ContainsFunc(s.OfficialDocument(meeting.OfficialRef{Type: official.Minutes}).Versions, official.Version.WasIssued) && s.Purpose == meeting.ForMeeting {
+	if !slices.ContainsFunc(s.OfficialDocument(meeting.OfficialRef{Type: official.Minutes}).Versions, official.Version.WasIssued) &&
+		s.Purpose == meeting.ForMeeting {
 		j.Warn(protocol.WarningMinutesNotIssued, "")
 	}
 	entries := j.issuedDocuments(s, data.Office.Org)
@@ -86,8 +91,18 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 	if err != nil {
 		return err
 	}
-	dossier := sip.Dossier{Meeting: j.Meeting, FileCode: j.fileCode(s), Title: "Hồ sơ " + s.Title, Office: data.Issuer(), OfficeCode: j.Dossier.Office,
-		Retention: j.Dossier.Retention, Start: j.heldAt(s), End: j.heldAt(s), Software: j.Program, Created: j.Now}
+	dossier := sip.Dossier{
+		Meeting:    j.Meeting,
+		FileCode:   j.fileCode(s),
+		Title:      "Hồ sơ " + s.Title,
+		Office:     data.Issuer(),
+		OfficeCode: j.Dossier.Office,
+		Retention:  j.Dossier.Retention,
+		Start:      j.heldAt(s),
+		End:        j.heldAt(s),
+		Software:   j.Program,
+		Created:    j.Now,
+	}
 	for _, e := range entries {
 		dossier.Start = slices.MinFunc([]time.Time{dossier.Start, e.at, cmp.Or(e.Date, e.at)}, time.Time.Compare)
 		dossier.End = slices.MaxFunc([]time.Time{dossier.End, e.at}, time.Time.Compare)
@@ -104,8 +119,12 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 			return err
 		}
 	}
-	contents := sip.Document{Subject: "Mục lục văn bản", Date: j.Now, Issuer: data.Issuer(),
-		Restricted: slices.ContainsFunc(entries, func(e dossierEntry) bool { return e.Restricted })}
+	contents := sip.Document{
+		Subject:    "Mục lục văn bản",
+		Date:       j.Now,
+		Issuer:     data.Issuer(),
+		Restricted: slices.ContainsFunc(entries, func(e dossierEntry) bool { return e.Restricted }),
+	}
 	if err := a.addGenerated(dossierEntry{Document: contents, generated: data.DossierIndex(dossier.FileCode, a.index, j.Now)}); err != nil {
 		return err
 	}
@@ -126,7 +145,8 @@ func (e *dossierEntry) indexRow(zone *time.Location) []string {
 	if e.Remark != "" {
 		subject += " (" + e.Remark + ")"
 	}
-	return []string{number, date, subject, strings.ToUpper(e.Issuer), strconv.Itoa(e.Pages)} // as on a letterhead, where some issuers are read
+	// as on a letterhead, where some issuers are read
+	return []string{number, date, subject, strings.ToUpper(e.Issuer), strconv.Itoa(e.Pages)}
 }
 
 // indexSubject returns what follows the kind and the number of a document in the dossier's index.
@@ -150,9 +170,14 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 			continue
 		}
 		e := dossierEntry{at: v.Issued.At, item: v.Ref.RouteItem(), hash: v.ArchivalFile().Hash, issued: v, Document: sip.Document{
-			Kind: s.OfficialKindTitle(v.Ref), Date: v.Issued.At, Issuer: office.IssuerName(s.Body, v.Issuing.Issuer),
-			Subject: s.OfficialTitle(v) + ": " + indexSubject(s, v),
-			Pages:   v.LatestFile().Pages, Scanned: v.Scan.Hash != "", Restricted: v.Ref.Item != ""}}
+			Kind:       s.OfficialKindTitle(v.Ref),
+			Date:       v.Issued.At,
+			Issuer:     office.IssuerName(s.Body, v.Issuing.Issuer),
+			Subject:    s.OfficialTitle(v) + ": " + indexSubject(s, v),
+			Pages:      v.LatestFile().Pages,
+			Scanned:    v.Scan.Hash != "",
+			Restricted: v.Ref.Item != "",
+		}}
 		if v.Number.Serial > 0 {
 			e.Number = v.Number.Text("")
 			e.Symbol = v.Issuing.Symbol
@@ -190,8 +215,20 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 				j.Warn(protocol.WarningFileOmitted, d.Title)
 				continue
 			}
-			e := dossierEntry{at: v.At, item: id, hash: v.Hash, hasRules: d.Handling.IsConfidential(), isIncoming: true,
-				Document: sip.Document{Kind: cmp.Or(d.Kind, d.Title), Subject: d.Title, Remark: remark + detail, Pages: v.Pages, Restricted: restricted}}
+			e := dossierEntry{
+				at:         v.At,
+				item:       id,
+				hash:       v.Hash,
+				hasRules:   d.Handling.IsConfidential(),
+				isIncoming: true,
+				Document: sip.Document{
+					Kind:       cmp.Or(d.Kind, d.Title),
+					Subject:    d.Title,
+					Remark:     remark + detail,
+					Pages:      v.Pages,
+					Restricted: restricted,
+				},
+			}
 			if detail != "" && len(d.Versions) > 1 {
 				e.version = v.Number
 			}
@@ -209,9 +246,14 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, dossierEntry{at: v.Closed, generated: record, Document: sip.Document{Kind: record.Kind, Date: v.Closed, Issuer: data.Issuer(),
-			Subject: record.Title + ": " + s.OfficialSubject(ref, official.Version{}),
-			Remark:  remark + ", lập từ dữ liệu cuộc họp, không có chữ ký", Restricted: restricted}})
+		out = append(out, dossierEntry{at: v.Closed, generated: record, Document: sip.Document{
+			Kind:       record.Kind,
+			Date:       v.Closed,
+			Issuer:     data.Issuer(),
+			Subject:    record.Title + ": " + s.OfficialSubject(ref, official.Version{}),
+			Remark:     remark + ", lập từ dữ liệu cuộc họp, không có chữ ký",
+			Restricted: restricted,
+		}})
 	}
 	return out, nil
 }

@@ -71,7 +71,13 @@ func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.Archive
 		j.Warn(protocol.WarningScanNotSearchable, e.Subject)
 	}
 	origin := letterhead.ReadOrigin(page.PageText(1))
-	d := protocol.DossierDocument{Hash: e.hash, Title: e.Subject, Number: origin.Number, Date: origin.Date, Issuer: origin.Issuer}
+	d := protocol.DossierDocument{
+		Hash:   e.hash,
+		Title:  e.Subject,
+		Number: origin.Number,
+		Date:   origin.Date,
+		Issuer: origin.Issuer,
+	}
 	if !d.IsValid() {
 		d = protocol.DossierDocument{Hash: e.hash, Title: e.Subject}
 	}

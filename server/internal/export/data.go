@@ -39,7 +39,12 @@ type dataWriter struct {
 
 func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 	room := j.Registry.Roster().State()
-	d := &dataWriter{Job: j, out: bundle.NewWriter(w, bundle.Manifest{Program: j.Program, Room: room.Name, ExportedBy: string(j.Person.ID), ExportedAt: j.Now})}
+	d := &dataWriter{Job: j, out: bundle.NewWriter(w, bundle.Manifest{
+		Program:    j.Program,
+		Room:       room.Name,
+		ExportedBy: string(j.Person.ID),
+		ExportedAt: j.Now,
+	})}
 	d.withOriginals = j.Registry.MayPrepareMeetings(string(j.Person.ID))
 	d.reader = j.Person.ID
 	if j.Kind == protocol.ExportOffice {
@@ -100,7 +105,11 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 		group = "library"
 	}
 	folder := group + "/" + day + protocol.FileNamePart(s.Title) + "_" + id
-	if err := d.out.AddJSON(folder+"/"+bundle.StateName, bundle.State{ID: id, Reducer: meeting.ReducerVersion, Streams: h.Snapshots}); err != nil {
+	if err := d.out.AddJSON(folder+"/"+bundle.StateName, bundle.State{
+		ID:      id,
+		Reducer: meeting.ReducerVersion,
+		Streams: h.Snapshots,
+	}); err != nil {
 		return err
 	}
 	if err := d.out.AddLog(folder, h.Entries, h.Withheld); err != nil {
@@ -194,7 +203,12 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 		}
 		for i, p := range s.Secretariat[id].Submissions {
 			if readable, ok := s.FindSubmission(who, id, p.Hash); ok && readable.ID == p.ID {
-				files = append(files, storedFile{"submissions", fmt.Sprintf("%s/s%02d_%s", item, i+1, nameWithoutExtension(p.Name)), p.Hash, false})
+				files = append(files, storedFile{
+					"submissions",
+					fmt.Sprintf("%s/s%02d_%s", item, i+1, nameWithoutExtension(p.Name)),
+					p.Hash,
+					false,
+				})
 			}
 		}
 	}
@@ -222,7 +236,10 @@ func answerFiles(s meeting.State, who meeting.PersonID, listed []storedFile) (fi
 		if a.Late {
 			prefix += "_late"
 		}
-		for _, f := range []storedFile{{"answers", prefix + "_" + nameWithoutExtension(a.File.Name), a.File.Hash, false}, {"answers", prefix + ".signed", a.Form.Signed.Hash, false}} {
+		for _, f := range []storedFile{
+			{"answers", prefix + "_" + nameWithoutExtension(a.File.Name), a.File.Hash, false},
+			{"answers", prefix + ".signed", a.Form.Signed.Hash, false},
+		} {
 			_, readable := s.AnswerFileName(who, f.hash)
 			isAttached := !a.Late && slices.ContainsFunc(listed, func(old storedFile) bool { return old.hash == f.hash })
 			if readable && !isAttached && !slices.Contains(files, f) {
@@ -314,7 +331,12 @@ func taskFiles(t task.Task) (files []storedFile) {
 	for _, step := range append(slices.Clone(t.Steps), t.Result) {
 		for _, f := range step.Files {
 			if !slices.ContainsFunc(files, func(old storedFile) bool { return old.hash == f.Hash }) {
-				files = append(files, storedFile{"files", fmt.Sprintf("%s/%02d_%s", t.ID, len(files)+1, nameWithoutExtension(f.Name)), f.Hash, false})
+				files = append(files, storedFile{
+					"files",
+					fmt.Sprintf("%s/%02d_%s", t.ID, len(files)+1, nameWithoutExtension(f.Name)),
+					f.Hash,
+					false,
+				})
 			}
 		}
 	}

@@ -110,7 +110,11 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 	if len(title) > maxFooterTitle {
 		title = append(title[:maxFooterTitle], '…')
 	}
-	entry := generator.PackEntry{Title: "Tài liệu " + label + ": " + d.Title, Note: fmt.Sprintf("%d\u00a0trang", version.Pages), Level: level}
+	entry := generator.PackEntry{
+		Title: "Tài liệu " + label + ": " + d.Title,
+		Note:  fmt.Sprintf("%d\u00a0trang", version.Pages),
+		Level: level,
+	}
 	footer := "Tài liệu " + label + ": " + string(title)
 	if isAdopted {
 		entry.Note = "đã thông qua, " + entry.Note
@@ -152,7 +156,11 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 	offsets := pageOffsets(record.Info.PageSizes, strokes)
 	for _, o := range record.Info.Outline {
 		if o.Page >= 1 && o.Page <= len(offsets) && offsets[o.Page-1] < section.Pages {
-			p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{Title: o.Title, Level: level + 1 + o.Level, Page: section.FirstPage + offsets[o.Page-1]})
+			p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{
+				Title: o.Title,
+				Level: level + 1 + o.Level,
+				Page:  section.FirstPage + offsets[o.Page-1],
+			})
 		}
 	}
 	return err
@@ -255,7 +263,11 @@ func (j *Job) paperVotes(s meeting.State) (votes []generator.PaperVote) {
 		byRank := func(a, b meeting.Voting) int { return rank[a.Plan.Kind] - rank[b.Plan.Kind] }
 		for _, v := range slices.SortedStableFunc(slices.Values(s.Contents[id].Votes), byRank) {
 			if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed || v.State == meeting.AcceptingBallots {
-				votes = append(votes, generator.PaperVote{ItemNumber: s.ItemNumber(id), Plan: v.Plan, Voters: len(s.CurrentVoterRoll(id, v.Plan).Voters)})
+				votes = append(votes, generator.PaperVote{
+					ItemNumber: s.ItemNumber(id),
+					Plan:       v.Plan,
+					Voters:     len(s.CurrentVoterRoll(id, v.Plan).Voters),
+				})
 			}
 		}
 	}
@@ -270,7 +282,10 @@ func (p *packWriter) addForms(ctx context.Context, s meeting.State, data generat
 	section, err := p.joinGenerated(ctx, pdf.Bytes(), pdfjoin.Part{})
 	section.LabelPrefix = "Biểu mẫu: "
 	p.sections = append(p.sections, section)
-	p.addEntry(generator.PackEntry{Title: "Biểu mẫu giấy", Note: "điểm danh, ghi kết quả, phiếu biểu quyết", IsItem: true}, section.FirstPage)
+	p.addEntry(
+		generator.PackEntry{Title: "Biểu mẫu giấy", Note: "điểm danh, ghi kết quả, phiếu biểu quyết", IsItem: true},
+		section.FirstPage,
+	)
 	return err
 }
 
@@ -284,7 +299,11 @@ func (p *packWriter) finish(ctx context.Context, s meeting.State, data generator
 	var part pdfjoin.Part
 	for i, a := range places {
 		if p.targets[i] != 0 {
-			part.Links = append(part.Links, pdfjoin.Link{Page: a.Page, Rect: [4]float64{a.X, a.Y, a.X + a.Width, a.Y + a.Height}, Target: p.targets[i]})
+			part.Links = append(part.Links, pdfjoin.Link{
+				Page:   a.Page,
+				Rect:   [4]float64{a.X, a.Y, a.X + a.Width, a.Y + a.Height},
+				Target: p.targets[i],
+			})
 		}
 	}
 	cover, err := p.joinGenerated(ctx, pdf.Bytes(), part)

@@ -94,7 +94,8 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
 		}
 	}
 	checkMeetingDocuments(a, s, isPresent, func(hash string) bool { // the room's stream names only erased files
-		return room.IsConfidential(hash) || slices.ContainsFunc(roomEntries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })
+		return room.IsConfidential(hash) ||
+			slices.ContainsFunc(roomEntries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })
 	})
 	checkGeneratedCount(a, s, len(slices.DeleteFunc(slices.Clone(header.Files), func(hash string) bool {
 		return slices.ContainsFunc(entries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })

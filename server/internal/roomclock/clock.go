@@ -48,8 +48,14 @@ type Source struct {
 // Host returns the Source of this machine.
 func Host() Source {
 	start := time.Now()
-	return Source{System: time.Now, Monotonic: func() time.Duration { return time.Since(start) },
-		IsSynced: func() bool { synced, _ := IsSystemClockSynced(); return synced }}
+	return Source{
+		System:    time.Now,
+		Monotonic: func() time.Duration { return time.Since(start) },
+		IsSynced: func() bool {
+			synced, _ := IsSystemClockSynced()
+			return synced
+		},
+	}
 }
 
 // Clock is a room's clock. It is safe for concurrent use.
@@ -80,7 +86,11 @@ type Clock struct {
 // Simulated returns a clock that always trusts now and stores nothing, for sample data and tests. It needs no Close.
 func Simulated(now func() time.Time) *Clock {
 	start := now().Round(0)
-	source := Source{System: now, Monotonic: func() time.Duration { return now().Round(0).Sub(start) }, IsSynced: func() bool { return true }}
+	source := Source{
+		System:    now,
+		Monotonic: func() time.Duration { return now().Round(0).Sub(start) },
+		IsSynced:  func() bool { return true },
+	}
 	return &Clock{source: source, steadyOrigin: start, origin: start, worker: worker{isSimulated: true}}
 }
 

@@ -192,7 +192,11 @@ func (c *Clock) beginDoubt(why protocol.ClockProblem, lowerOrigin time.Time) {
 	c.doubt = why
 	c.lowerOrigin = lowerOrigin
 	c.periods = append(c.periods[max(len(c.periods)+1-maxPeriods, 0):], period{
-		ID: rand.Text()[:12], From: now, To: now, MinCorrection: lowerOrigin.Sub(c.origin), WasBehind: why == protocol.ClockBehind,
+		ID:            rand.Text()[:12],
+		From:          now,
+		To:            now,
+		MinCorrection: lowerOrigin.Sub(c.origin),
+		WasBehind:     why == protocol.ClockBehind,
 	})
 }
 

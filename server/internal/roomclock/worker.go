@@ -102,7 +102,10 @@ func (c *Clock) start(store Store, log *slog.Logger) {
 	c.store = store
 	c.log = log
 	c.wakeUp = make(chan struct{}, 1)
-	c.stop = sync.OnceFunc(func() { close(quit); <-done })
+	c.stop = sync.OnceFunc(func() {
+		close(quit)
+		<-done
+	})
 	c.published = c.problem()
 	c.warn(c.published)
 	c.save()

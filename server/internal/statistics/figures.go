@@ -116,7 +116,10 @@ func (f *figures) addReplies(members []record.ConsultedMember) {
 
 func (f *figures) person(p record.Person) *personFigures {
 	if f.People[p.Person] == nil {
-		f.People[p.Person] = &personFigures{protocol.PersonFigures{Person: string(p.Person), Name: p.Name, Position: p.FullPosition()}, p.Order}
+		f.People[p.Person] = &personFigures{
+			protocol.PersonFigures{Person: string(p.Person), Name: p.Name, Position: p.FullPosition()},
+			p.Order,
+		}
 	}
 	return f.People[p.Person]
 }

@@ -84,15 +84,25 @@ func newRoom(t *testing.T) *room {
 	r := &room{t: t, log: &countingLog{Log: sqlitetest.New(t).Log()}, kv: &failingKV{Store: sqlitetest.New(t).KVStore()}}
 	r.at("03-01 08:00").start()
 	for i, id := range []meeting.PersonID{chair, an, binh, guest, secretary, admin} {
-		r.changeRoster(roster.SetPerson{Person: roster.Person{ID: id, Kind: roster.KindPerson, Name: strings.ToUpper(string(id)), Unit: "Phòng " + string(id),
-			Order: i + 1, Admin: id == secretary || id == admin}})
+		r.changeRoster(roster.SetPerson{Person: roster.Person{
+			ID:    id,
+			Kind:  roster.KindPerson,
+			Name:  strings.ToUpper(string(id)),
+			Unit:  "Phòng " + string(id),
+			Order: i + 1,
+			Admin: id == secretary || id == admin,
+		}})
 	}
 	return r
 }
 
 func (r *room) start() {
 	var err error
-	r.registry, err = engine.Open(r.t.Context(), engine.Options{Log: r.log, Files: hashFiles{}, Clock: roomclock.Simulated(func() time.Time { return time.Unix(r.now.Load(), 0) })})
+	r.registry, err = engine.Open(r.t.Context(), engine.Options{
+		Log:   r.log,
+		Files: hashFiles{},
+		Clock: roomclock.Simulated(func() time.Time { return time.Unix(r.now.Load(), 0) }),
+	})
 	r.must(err)
 	r.t.Cleanup(r.registry.Close)
 	r.service = New(r.registry, r.kv, "1.0")
@@ -122,8 +132,12 @@ func (r *room) do(who meeting.PersonID, commands ...meeting.Command) {
 	r.t.Helper()
 	for _, c := range commands {
 		results := make(chan engine.CommandResult, 1)
-		r.must(r.registry.Submit(r.t.Context(), r.meeting, engine.Command{Key: engine.CommandKey{PersonID: string(who), ClientID: "test", CommandID: rand.Text()},
-			Actor: meeting.Actor{Person: who}, Payload: c, OnResult: func(res engine.CommandResult) { results <- res }}))
+		r.must(r.registry.Submit(r.t.Context(), r.meeting, engine.Command{
+			Key:      engine.CommandKey{PersonID: string(who), ClientID: "test", CommandID: rand.Text()},
+			Actor:    meeting.Actor{Person: who},
+			Payload:  c,
+			OnResult: func(res engine.CommandResult) { results <- res },
+		}))
 		if res := <-results; res.Code != "" {
 			r.t.Fatalf("%s: %s %s", c.Kind(), res.Code, res.RefusalSubject)
 		}
@@ -132,7 +146,10 @@ func (r *room) do(who meeting.PersonID, commands ...meeting.Command) {
 
 func (r *room) doTask(who meeting.PersonID, c task.Command) {
 	r.t.Helper()
-	res, err := r.registry.Tasks().Do(r.t.Context(), engine.TaskCommand{Key: engine.CommandKey{PersonID: string(who), ClientID: "test", CommandID: rand.Text()}, Payload: c})
+	res, err := r.registry.Tasks().Do(r.t.Context(), engine.TaskCommand{
+		Key:     engine.CommandKey{PersonID: string(who), ClientID: "test", CommandID: rand.Text()},
+		Payload: c,
+	})
 	if err != nil || res.Code != "" {
 		r.t.Fatalf("%s: %v %s %s", c.Kind(), err, res.Code, res.RefusalSubject)
 	}
@@ -146,13 +163,26 @@ func (r *room) publish(id string, description meeting.Description) *room {
 	description.Title = id
 	description.Starts = time.Date(2027, 3, 10, 1, 0, 0, 0, time.UTC)
 	r.do(secretary, meeting.Create{Description: description},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{Person: chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}},
+		},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: an, Member: true}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: binh, Member: true}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}},
 		meeting.AddItem{ID: "fee", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Phí", Unit: "Phòng an"}},
-		meeting.AddItem{ID: "road", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Đường"}, Audience: []meeting.PersonID{guest}},
-		meeting.AddItem{ID: "staff", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Cán bộ", Unit: "Phòng Nội vụ"}, Restricted: true, Audience: []meeting.PersonID{chair}},
+		meeting.AddItem{
+			ID:       "road",
+			Type:     meeting.ItemDecide,
+			Details:  meeting.ItemDetails{Title: "Đường"},
+			Audience: []meeting.PersonID{guest},
+		},
+		meeting.AddItem{
+			ID:         "staff",
+			Type:       meeting.ItemDecide,
+			Details:    meeting.ItemDetails{Title: "Cán bộ", Unit: "Phòng Nội vụ"},
+			Restricted: true,
+			Audience:   []meeting.PersonID{chair},
+		},
 		meeting.Publish{})
 	return r
 }
@@ -183,7 +213,11 @@ func (r *room) runVote(runner meeting.PersonID, item meeting.ItemID, id meeting.
 	r.do(runner, meeting.OpenVote{Item: item, Vote: id})
 	for i, mark := range marks {
 		if mark != '.' {
-			r.do([]meeting.PersonID{chair, an, binh}[i], meeting.CastVote{Item: item, Vote: id, Ballot: poll.Ballot{Marks: []int{int(mark - '0')}}})
+			r.do([]meeting.PersonID{chair, an, binh}[i], meeting.CastVote{
+				Item:   item,
+				Vote:   id,
+				Ballot: poll.Ballot{Marks: []int{int(mark - '0')}},
+			})
 		}
 	}
 	r.do(runner, meeting.CloseVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id})

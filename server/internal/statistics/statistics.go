@@ -40,7 +40,13 @@ type cachedFigures struct {
 // New returns a Service with an empty cache. It ignores the figures in kv that another program version stored. Call Run
 // to store figures ahead of the requests.
 func New(registry *engine.Registry, kv kvstore.Store, programVersion string) *Service {
-	return &Service{registry: registry, kv: kv, program: programVersion, replaySemaphore: make(chan struct{}, 1), cache: map[string]cachedFigures{}}
+	return &Service{
+		registry:        registry,
+		kv:              kv,
+		program:         programVersion,
+		replaySemaphore: make(chan struct{}, 1),
+		cache:           map[string]cachedFigures{},
+	}
 }
 
 // Compute returns the statistics of the meetings and written opinions that match q and in which person is a secretary

@@ -40,8 +40,12 @@ func TestLengthAndAttendanceOfTwoSittings(t *testing.T) { // [H41]
 	want := protocol.MeetingFigures{Meetings: 1, Sittings: 2, Minutes: 100 + 45, TimedMeetings: 1, Expected: 5, Unrecorded: 1, Attended: 4}
 	assertEqual(t, "total", got.Total, want)
 	assertEqual(t, "months", got.Months, []protocol.MonthFigures{{Month: "2027-03", MeetingFigures: want}})
-	assertEqual(t, "attended, late, excused, other", perPerson(got, func(p protocol.PersonFigures) [4]int { return [4]int{p.Attended, p.Late, p.Excused, p.OtherAbsences()} }),
-		map[meeting.PersonID][4]int{chair: {2, 0, 0, 0}, an: {1, 1, 0, 0}, binh: {1, 0, 1, 0}})
+	assertEqual(
+		t,
+		"attended, late, excused, other",
+		perPerson(got, func(p protocol.PersonFigures) [4]int { return [4]int{p.Attended, p.Late, p.Excused, p.OtherAbsences()} }),
+		map[meeting.PersonID][4]int{chair: {2, 0, 0, 0}, an: {1, 1, 0, 0}, binh: {1, 0, 1, 0}},
+	)
 }
 
 func TestNothingIsComputedFromWhatWasNotRecorded(t *testing.T) { // [H41]
@@ -51,12 +55,30 @@ func TestNothingIsComputedFromWhatWasNotRecorded(t *testing.T) { // [H41]
 	r.at("03-10 08:01").do(chair, meeting.Close{})
 	r.publish("left-open", meeting.Description{}).open("fee", chair)
 	r.at("03-11 08:00").do(chair, meeting.Close{})
-	r.doTask(chair, task.Assign{Ref: task.Ref{Task: "not-due"}, Description: "Việc", Due: "2027-04-15", Assignee: task.Party{Person: an}, Source: task.Source{Meeting: r.meeting}})
-	r.doTask(chair, task.Assign{Ref: task.Ref{Task: "undated"}, Description: "Việc", Assignee: task.Party{Person: an}, Source: task.Source{Meeting: r.meeting}})
+	r.doTask(chair, task.Assign{
+		Ref:         task.Ref{Task: "not-due"},
+		Description: "Việc",
+		Due:         "2027-04-15",
+		Assignee:    task.Party{Person: an},
+		Source:      task.Source{Meeting: r.meeting},
+	})
+	r.doTask(chair, task.Assign{
+		Ref:         task.Ref{Task: "undated"},
+		Description: "Việc",
+		Assignee:    task.Party{Person: an},
+		Source:      task.Source{Meeting: r.meeting},
+	})
 	r.doTask(chair, task.Confirm{Ref: task.Ref{Task: "undated"}})
 
 	got := r.compute(chair, march)
-	assertEqual(t, "total", got.Total, protocol.MeetingFigures{Meetings: 2, Sittings: 2, Expected: 2, Attended: 2, Unrecorded: 4, Pages: 10})
+	assertEqual(t, "total", got.Total, protocol.MeetingFigures{
+		Meetings:   2,
+		Sittings:   2,
+		Expected:   2,
+		Attended:   2,
+		Unrecorded: 4,
+		Pages:      10,
+	})
 	assertEqual(t, "a member", got.People[1], protocol.PersonFigures{Person: "an", Name: "AN", Position: "Phòng an", Unrecorded: 2})
 	assertEqual(t, "attendance, tasks on time, tasks", []any{got.Total.Attendance(), got.UnitTotal.OnTime(), got.UnitTotal.Tasks()},
 		[]any{protocol.Share{}, protocol.Share{}, 2})
@@ -81,9 +103,16 @@ func TestRepliesToAPoll(t *testing.T) { // [H41]
 		t.Errorf("polls: %+v", got.Polls)
 	}
 	replies := perPerson(got, protocol.PersonFigures.ReplyRate)
-	assertEqual(t, "a member who answered, and one who left", []any{replies[an], replies[binh]}, []any{protocol.Share{Part: 1, Whole: 1}, protocol.Share{}})
-	assertEqual(t, "the answers of one who left", perPerson(got, func(p protocol.PersonFigures) protocol.BallotCounts { return p.Opinions })[binh],
-		protocol.BallotCounts{})
+	assertEqual(t, "a member who answered, and one who left", []any{replies[an], replies[binh]}, []any{
+		protocol.Share{Part: 1, Whole: 1},
+		protocol.Share{},
+	})
+	assertEqual(
+		t,
+		"the answers of one who left",
+		perPerson(got, func(p protocol.PersonFigures) protocol.BallotCounts { return p.Opinions })[binh],
+		protocol.BallotCounts{},
+	)
 	silent := figuresOf(record.Meeting{Consultation: record.Consultation{Members: make([]record.ConsultedMember, 1)}})
 	assertEqual(t, "a member who did not answer", silent.Replies, protocol.Replies{Asked: 1})
 }
@@ -126,7 +155,9 @@ func TestSpeakingTimeFollowsTheRecord(t *testing.T) {
 	r.at("03-10 08:31").do(secretary, meeting.TakeNote{Item: "road", Note: "n", Text: "Đề nghị làm đường"})
 	r.at("03-10 08:33").do(chair, meeting.Close{})
 	speeches := func() any {
-		return perPerson(r.compute(chair, march), func(p protocol.PersonFigures) [2]int { return [2]int{p.Speeches, p.SpeakingSeconds / 60} })
+		return perPerson(r.compute(chair, march), func(p protocol.PersonFigures) [2]int {
+			return [2]int{p.Speeches, p.SpeakingSeconds / 60}
+		})
 	}
 	assertEqual(t, "speeches and minutes", speeches(), map[meeting.PersonID][2]int{chair: {}, an: {3, 18}, binh: {1, 2}})
 	assertEqual(t, "the silent chair's meetings with speeches", r.compute(chair, march).People[0].MeetingsWithSpeeches, 1)
@@ -146,10 +177,19 @@ func TestVotesAndOpinions(t *testing.T) {
 	r.prepareVote("fee", "failed", meeting.TemplateResolution)
 	r.runVote(chair, "fee", "failed", "12.")
 	r.prepareVote("fee", "hands", meeting.TemplateResolution)
-	r.do(chair, meeting.EnterManualTally{Item: "fee", Vote: "hands", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}}, meeting.AnnounceVote{Item: "fee", Vote: "hands"})
+	r.do(
+		chair,
+		meeting.EnterManualTally{Item: "fee", Vote: "hands", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}},
+		meeting.AnnounceVote{Item: "fee", Vote: "hands"},
+	)
 	r.prepareVote("fee", "cancelled", meeting.TemplateResolution)
-	r.do(chair, meeting.OpenVote{Item: "fee", Vote: "cancelled"}, meeting.CastVote{Item: "fee", Vote: "cancelled", Ballot: poll.Ballot{Marks: []int{1}}},
-		meeting.CancelVote{Item: "fee", Vote: "cancelled", Reason: "Nhầm"}, meeting.Close{})
+	r.do(
+		chair,
+		meeting.OpenVote{Item: "fee", Vote: "cancelled"},
+		meeting.CastVote{Item: "fee", Vote: "cancelled", Ballot: poll.Ballot{Marks: []int{1}}},
+		meeting.CancelVote{Item: "fee", Vote: "cancelled", Reason: "Nhầm"},
+		meeting.Close{},
+	)
 
 	got := r.compute(secretary, march)
 	assertEqual(t, "votes", got.Votes, protocol.VoteCounts{Passed: 2, NotPassed: 1})
@@ -163,7 +203,14 @@ func TestVotesAndOpinions(t *testing.T) {
 func TestSecretBallotIsOnlyCounted(t *testing.T) {
 	for _, verdict := range []poll.Verdict{poll.Passed, poll.Failed} {
 		plan, _ := meeting.VoteTemplate(meeting.TemplatePersonnel)
-		vote := &record.Vote{Voting: meeting.Voting{Plan: plan, State: meeting.Announced, Roll: poll.VoterRoll{Voters: []meeting.PersonID{an, binh}}, Result: poll.Result{Verdict: verdict}}}
+		vote := &record.Vote{
+			Voting: meeting.Voting{
+				Plan:   plan,
+				State:  meeting.Announced,
+				Roll:   poll.VoterRoll{Voters: []meeting.PersonID{an, binh}},
+				Result: poll.Result{Verdict: verdict},
+			},
+		}
 		vote.Matter.Deciding = []meeting.Voting{vote.Voting}
 		got := figuresOf(record.Meeting{Items: []record.Item{{Entries: []record.Entry{{Vote: vote}}}}})
 		if got.Votes != (protocol.VoteCounts{Secret: 1}) || len(got.People) > 0 {
@@ -185,7 +232,10 @@ func TestLateDocumentsAndPages(t *testing.T) {
 	got := r.compute(chair, march)
 	assertEqual(t, "units", got.Units, []protocol.UnitFigures{{Unit: "Phòng an", Documents: 1}, {Documents: 1, LateDocuments: 1}})
 	assertEqual(t, "pages, and pages not printed", []int{got.Total.Pages, got.Total.PagesNotPrinted}, []int{14, 12*2 + 2*3})
-	r.changeRoster(roster.SetDaysOff{Year: 2027, Notice: workday.HolidaySchedule{OfficialNotice: "Thông báo 1", DatesOff: []string{"2027-03-08"}}})
+	r.changeRoster(roster.SetDaysOff{
+		Year:   2027,
+		Notice: workday.HolidaySchedule{OfficialNotice: "Thông báo 1", DatesOff: []string{"2027-03-08"}},
+	})
 	assertEqual(t, "late documents with a holiday", r.compute(chair, march).UnitTotal.LateDocuments, 2)
 }
 
@@ -203,14 +253,30 @@ func TestTasksAreCountedAsOfNow(t *testing.T) {
 	r.at("03-10 08:00").open("fee", chair)
 	r.do(chair, meeting.Close{})
 	for _, id := range []task.ID{"on-time", "late", "open", "withdrawn"} {
-		r.doTask(chair, task.Assign{Ref: task.Ref{Task: id}, Description: "Việc", Due: "2027-03-15", Assignee: task.Party{Person: an}, Source: task.Source{Meeting: "m", Item: "fee"}})
+		r.doTask(chair, task.Assign{
+			Ref:         task.Ref{Task: id},
+			Description: "Việc",
+			Due:         "2027-03-15",
+			Assignee:    task.Party{Person: an},
+			Source:      task.Source{Meeting: "m", Item: "fee"},
+		})
 	}
-	r.doTask(an, task.Assign{Ref: task.Ref{Task: "part"}, Parent: "open", Description: "Phần việc", Assignee: task.Party{Person: binh}, Source: task.Source{Meeting: "m", Item: "fee"}})
+	r.doTask(an, task.Assign{
+		Ref:         task.Ref{Task: "part"},
+		Parent:      "open",
+		Description: "Phần việc",
+		Assignee:    task.Party{Person: binh},
+		Source:      task.Source{Meeting: "m", Item: "fee"},
+	})
 	r.doTask(chair, task.Withdraw{Ref: task.Ref{Task: "withdrawn"}, Text: "Không cần nữa"})
 	r.at("03-15 16:00").doTask(chair, task.Confirm{Ref: task.Ref{Task: "on-time"}})
-	assertEqual(t, "on the due date", r.compute(secretary, march).Units, []protocol.UnitFigures{{Unit: "Phòng an", TasksOnTime: 1, TasksOpen: 2}})
+	assertEqual(t, "on the due date", r.compute(secretary, march).Units, []protocol.UnitFigures{
+		{Unit: "Phòng an", TasksOnTime: 1, TasksOpen: 2},
+	})
 	r.at("04-02 08:00").doTask(chair, task.Confirm{Ref: task.Ref{Task: "late"}})
-	assertEqual(t, "later", r.compute(secretary, march).Units, []protocol.UnitFigures{{Unit: "Phòng an", TasksOnTime: 1, TasksLate: 1, TasksOverdue: 1}})
+	assertEqual(t, "later", r.compute(secretary, march).Units, []protocol.UnitFigures{
+		{Unit: "Phòng an", TasksOnTime: 1, TasksLate: 1, TasksOverdue: 1},
+	})
 }
 
 // A report is passed on, so a restricted item is left out even for its own audience.
@@ -222,13 +288,24 @@ func TestRestrictedItemAddsNothing(t *testing.T) {
 	r.prepareVote("staff", "v", meeting.TemplateResolution)
 	r.runVote(chair, "staff", "v", "1")
 	r.at("03-10 09:00").do(chair, meeting.Close{})
-	r.doTask(chair, task.Assign{Ref: task.Ref{Task: "t"}, Description: "Việc", Assignee: task.Party{Person: an}, Source: task.Source{Meeting: "m", Item: "staff"}})
+	r.doTask(chair, task.Assign{
+		Ref:         task.Ref{Task: "t"},
+		Description: "Việc",
+		Assignee:    task.Party{Person: an},
+		Source:      task.Source{Meeting: "m", Item: "staff"},
+	})
 
 	got := r.compute(chair, march)
 	if got.RestrictedItems != 1 || got.Votes.Open() != 0 || got.Total.Pages != 0 || len(got.Units) != 0 {
 		t.Errorf("got %+v", got)
 	}
-	assertEqual(t, "the chair", got.People[0], protocol.PersonFigures{Person: "chair", Name: "CHAIR", Position: "Phòng chair", Sittings: 1, Attended: 1})
+	assertEqual(t, "the chair", got.People[0], protocol.PersonFigures{
+		Person:   "chair",
+		Name:     "CHAIR",
+		Position: "Phòng chair",
+		Sittings: 1,
+		Attended: 1,
+	})
 }
 
 func TestOnlySecretariesAndChairsGetFigures(t *testing.T) {
@@ -238,22 +315,33 @@ func TestOnlySecretariesAndChairsGetFigures(t *testing.T) {
 	r.do(chair, meeting.Close{})
 	for who, want := range map[meeting.PersonID]int{chair: 1, secretary: 1, an: 0, guest: 0, admin: 0} {
 		got := r.compute(who, march)
-		assertEqual(t, "meetings, cancelled and people for "+string(who), []int{len(got.Meetings), got.Cancelled, len(got.People)}, []int{want, want, 3 * want})
+		assertEqual(
+			t,
+			"meetings, cancelled and people for "+string(who),
+			[]int{len(got.Meetings), got.Cancelled, len(got.People)},
+			[]int{want, want, 3 * want},
+		)
 	}
 }
 
 func TestFilters(t *testing.T) {
 	r := newRoom(t)
-	r.changeRoster(roster.ChangeOrg{Change: org.Change{Bodies: []org.Body{{ID: "committee", Name: "Ủy ban"}},
-		Units: []org.Unit{{ID: "office", Name: "Văn phòng"}, {ID: "team", Parent: "office", Name: "Tổ"}}}})
+	r.changeRoster(roster.ChangeOrg{Change: org.Change{
+		Bodies: []org.Body{{ID: "committee", Name: "Ủy ban"}},
+		Units:  []org.Unit{{ID: "office", Name: "Văn phòng"}, {ID: "team", Parent: "office", Name: "Tổ"}},
+	}})
 	r.publish("body", meeting.Description{Body: "committee"}).at("03-31 22:00").open("fee", chair)
 	r.at("03-31 23:59").do(chair, meeting.Close{})
 	r.publish("team", meeting.Description{HostUnit: "team"}).open("fee", chair)
 	r.at("04-01 00:00").do(chair, meeting.Close{}) // still March in UTC
 	year := org.Period{From: "2027-01-01", Until: "2027-12-31"}
 	for q, want := range map[protocol.StatisticsQuery]string{
-		march: "body ", {Period: year}: "body team ", {Period: org.Period{From: "2027-04-01", Until: "2027-04-01"}}: "team ",
-		{Period: year, Body: "committee"}: "body ", {Period: year, Unit: "office"}: "team ", {Period: year, Body: "committee", Unit: "team"}: "",
+		march:          "body ",
+		{Period: year}: "body team ",
+		{Period: org.Period{From: "2027-04-01", Until: "2027-04-01"}}: "team ",
+		{Period: year, Body: "committee"}:                             "body ",
+		{Period: year, Unit: "office"}:                                "team ",
+		{Period: year, Body: "committee", Unit: "team"}:               "",
 	} {
 		got := ""
 		for _, m := range r.compute(chair, q).Meetings {
@@ -265,8 +353,12 @@ func TestFilters(t *testing.T) {
 	}
 	assertEqual(t, "months up to now", len(r.compute(chair, protocol.StatisticsQuery{Period: year}).Months), 4)
 	for q, want := range map[protocol.StatisticsQuery]meeting.Code{
-		{}: meeting.Invalid, {Period: org.Period{From: "2027", Until: "2028"}}: meeting.Invalid, {Period: org.Period{From: "2027-03-02", Until: "2027-03-01"}}: meeting.Invalid,
-		{Period: org.Period{From: "2017-01-01", Until: "2027-01-01"}}: meeting.Invalid, {Period: year, Body: "x"}: meeting.NotFound, {Period: year, Unit: "x"}: meeting.NotFound,
+		{}: meeting.Invalid,
+		{Period: org.Period{From: "2027", Until: "2028"}}:             meeting.Invalid,
+		{Period: org.Period{From: "2027-03-02", Until: "2027-03-01"}}: meeting.Invalid,
+		{Period: org.Period{From: "2017-01-01", Until: "2027-01-01"}}: meeting.Invalid,
+		{Period: year, Body: "x"}:                                     meeting.NotFound,
+		{Period: year, Unit: "x"}:                                     meeting.NotFound,
 	} {
 		var refusal *meeting.Refusal
 		if _, err := r.service.Compute(t.Context(), string(chair), q); !errors.As(err, &refusal) || refusal.Code != want {
@@ -329,6 +421,11 @@ func TestRunStoresFiguresWhenAMeetingCloses(t *testing.T) {
 		r.at("03-10 09:00").do(chair, meeting.Close{})
 		synctest.Wait()
 		assertEqual(t, "replays at the closing", r.log.replays.Swap(0), 1)
-		assertEqual(t, "meetings, and replays for the request", []any{r.compute(chair, march).Total.Meetings, r.log.replays.Load()}, []any{1, 0})
+		assertEqual(
+			t,
+			"meetings, and replays for the request",
+			[]any{r.compute(chair, march).Total.Meetings, r.log.replays.Load()},
+			[]any{1, 0},
+		)
 	})
 }

@@ -50,7 +50,12 @@ func (s *Service) loadOrBuild(ctx context.Context, id string) (*figures, error) 
 	f = figuresOf(record.Build(events))
 	data, err := json.Marshal(f)
 	if err == nil {
-		err = s.kv.Put(ctx, kvstore.File{Name: kvstore.StatisticsKeyPrefix + id, Title: version, At: s.registry.Now(), Data: data})
+		err = s.kv.Put(ctx, kvstore.File{
+			Name:  kvstore.StatisticsKeyPrefix + id,
+			Title: version,
+			At:    s.registry.Now(),
+			Data:  data,
+		})
 	}
 	if err != nil && ctx.Err() == nil { // statistics must work with a full disk too
 		slog.Warn("cannot store the statistics of a meeting", "meeting", id, "err", err)

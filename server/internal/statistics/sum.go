@@ -29,8 +29,13 @@ type sum struct {
 
 // newSum starts the statistics for a valid query, with an empty entry for each month.
 func newSum(q protocol.StatisticsQuery, room roster.State, now time.Time) *sum {
-	s := &sum{out: protocol.Statistics{StatisticsQuery: q, At: now.UTC().Truncate(time.Second)}, calendar: room.DaysOff, structure: room.Org,
-		people: map[meeting.PersonID]*personFigures{}, units: map[string]*protocol.UnitFigures{}}
+	s := &sum{
+		out:       protocol.Statistics{StatisticsQuery: q, At: now.UTC().Truncate(time.Second)},
+		calendar:  room.DaysOff,
+		structure: room.Org,
+		people:    map[meeting.PersonID]*personFigures{},
+		units:     map[string]*protocol.UnitFigures{},
+	}
 	month, _ := time.Parse(monthLayout, string(q.From[:len(monthLayout)]))
 	for last := string(min(q.Until, org.DateOf(now))); month.Format(monthLayout) <= last; month = month.AddDate(0, 1, 0) {
 		s.out.Months = append(s.out.Months, protocol.MonthFigures{Month: month.Format(monthLayout)})
@@ -58,12 +63,23 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 		m.ID, m.Title = "", ""
 	} else if m.Purpose == string(meeting.ForOpinions) {
 		s.out.Polls = append(s.out.Polls,
-			protocol.PollStatistics{ID: m.ID, Title: m.Title, Ended: f.LastVoteClosed, Replies: f.Replies, Questions: f.Opinions})
+			protocol.PollStatistics{
+				ID:        m.ID,
+				Title:     m.Title,
+				Ended:     f.LastVoteClosed,
+				Replies:   f.Replies,
+				Questions: f.Opinions,
+			})
 	}
 	if f.Totals.Meetings == 0 {
 		return
 	}
-	s.out.Meetings = append(s.out.Meetings, protocol.MeetingStatistics{ID: m.ID, Title: m.Title, Ended: m.Since, MeetingFigures: f.Totals})
+	s.out.Meetings = append(s.out.Meetings, protocol.MeetingStatistics{
+		ID:             m.ID,
+		Title:          m.Title,
+		Ended:          m.Since,
+		MeetingFigures: f.Totals,
+	})
 	addMeetingFigures(&s.out.Total, f.Totals)
 	month := m.Since.In(workday.VietnamTimeZone).Format(monthLayout)
 	if i := slices.IndexFunc(s.out.Months, func(x protocol.MonthFigures) bool { return x.Month == month }); i >= 0 {
@@ -98,8 +114,14 @@ func (s *sum) addToUnit(u protocol.UnitFigures) {
 
 func (s *sum) finish() protocol.Statistics {
 	for _, t := range task.ComputeStats(s.tasks, s.calendar, s.out.At) {
-		s.addToUnit(protocol.UnitFigures{Unit: t.Unit, TasksOnTime: t.CompletedOnTimeCount, TasksLate: t.CompletedLateCount,
-			TasksOverdue: t.OverdueCount, TasksOpen: t.OpenCount, TasksUndated: t.CompletedUndatedCount})
+		s.addToUnit(protocol.UnitFigures{
+			Unit:         t.Unit,
+			TasksOnTime:  t.CompletedOnTimeCount,
+			TasksLate:    t.CompletedLateCount,
+			TasksOverdue: t.OverdueCount,
+			TasksOpen:    t.OpenCount,
+			TasksUndated: t.CompletedUndatedCount,
+		})
 	}
 	slices.SortStableFunc(s.out.Polls, func(a, b protocol.PollStatistics) int { return a.Ended.Compare(b.Ended) })
 	sortKeys := map[string]string{"": "\U0010FFFF"} // the entry without a name comes last

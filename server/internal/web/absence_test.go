@@ -19,7 +19,14 @@ const privateAbsenceReason = "nằm viện"
 func allStreamPositions(person string, meetingAt protocol.Position) []protocol.Position {
 	meetingAt.Stream = "meeting/m1"
 	out := []protocol.Position{meetingAt}
-	for _, name := range slices.Compact([]string{"room", "absence/m1", "secretariat/m1", "item/m1/open", "inbox/m1/" + person, "inbox/m1/" + servertest.Delegate}) {
+	for _, name := range slices.Compact([]string{
+		"room",
+		"absence/m1",
+		"secretariat/m1",
+		"item/m1/open",
+		"inbox/m1/" + person,
+		"inbox/m1/" + servertest.Delegate,
+	}) {
 		out = append(out, protocol.Position{Stream: name})
 	}
 	return out
@@ -59,7 +66,13 @@ func (d *testDevice) meetingPosition() protocol.Position {
 	return protocol.Position{Epoch: view.Streams[0].Epoch, Seq: view.Streams[0].Seq}
 }
 
-var maySeeAbsenceReason = map[string]bool{servertest.Secretary: true, servertest.Chair: true, servertest.Delegate: true, servertest.Guest: false, servertest.Screen: false}
+var maySeeAbsenceReason = map[string]bool{
+	servertest.Secretary: true,
+	servertest.Chair:     true,
+	servertest.Delegate:  true,
+	servertest.Guest:     false,
+	servertest.Screen:    false,
+}
 
 // checkWhoSeesAbsenceReason checks who receives the reason for an absence: in snapshots, in events replayed from
 // position before, and over HTTP.
@@ -77,7 +90,14 @@ func checkWhoSeesAbsenceReason(t *testing.T, r *servertest.Room, before protocol
 				t.Errorf("%s, %s: has the reason: %v, want %v, and the reply: %.300s", person, how, has, allowed, got)
 			}
 		}
-		for _, path := range []string{"/v1/meetings", "/read/m1", "/v1/search?q=vien", "/v1/meetings/m1/search?q=vien", "/v1/meetings/m1/calendar", "/v1/meetings/m1/invitations"} {
+		for _, path := range []string{
+			"/v1/meetings",
+			"/read/m1",
+			"/v1/search?q=vien",
+			"/v1/meetings/m1/search?q=vien",
+			"/v1/meetings/m1/calendar",
+			"/v1/meetings/m1/invitations",
+		} {
 			if !allowed && bytes.Contains(d.rawGet(path), []byte(privateAbsenceReason)) {
 				t.Errorf("%s gets the reason from %s", person, path)
 			}
@@ -100,7 +120,10 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 		live[person] = newSignedInDevice(t, r, person).connect(allStreamPositions(person, protocol.Position{})...)
 		live[person].readAllPendingBytes()
 	}
-	newSignedInDevice(t, r, servertest.Delegate).runCommand(testMeetingID, meeting.GiveRSVP{Reply: meeting.Absent, Reason: privateAbsenceReason})
+	newSignedInDevice(t, r, servertest.Delegate).runCommand(testMeetingID, meeting.GiveRSVP{
+		Reply:  meeting.Absent,
+		Reason: privateAbsenceReason,
+	})
 	for person, allowed := range maySeeAbsenceReason {
 		if got := live[person].readAllPendingBytes(); bytes.Contains(got, []byte(privateAbsenceReason)) != allowed {
 			t.Errorf("%s receives the events %s", person, got)
@@ -109,8 +132,15 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	checkWhoSeesAbsenceReason(t, r, before)
 
 	// When a chair's role is changed to guest, that person no longer receives other participants' reasons for absence.
-	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}}})
-	secretary.runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.SendsSubstitute, Name: "Chi", Reason: "vẫn " + privateAbsenceReason})
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}},
+	})
+	secretary.runCommand(testMeetingID, meeting.GiveRSVP{
+		Person: servertest.Delegate,
+		Reply:  meeting.SendsSubstitute,
+		Name:   "Chi",
+		Reason: "vẫn " + privateAbsenceReason,
+	})
 	if got := live[servertest.Chair].readAllPendingBytes(); bytes.Contains(got, []byte(privateAbsenceReason)) {
 		t.Errorf("the former chair receives %s", got)
 	}

@@ -54,7 +54,10 @@ func allowParticipants(role string, phase meeting.Phase) string { // [A1] [A1a] 
 	if phase == meeting.Draft {
 		return allowOnly(protocol.CodeNotFound, servertest.Secretary, meetingSecretary)(role, phase)
 	}
-	return allowOnly(protocol.CodeNotFound, servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, nonParticipantProjector)(role, phase)
+	return allowOnly(
+		protocol.CodeNotFound, servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate,
+		servertest.Guest, servertest.Screen, nonParticipantProjector,
+	)(role, phase)
 }
 
 // allowChairOrSecretary allows the meeting's secretaries and those who may chair.

@@ -36,8 +36,11 @@ var indirectContentRequests = []routeCase{
 	{route: protocol.GetMeeting.Pattern(), content: contentStatuses{200, 200, 404, 404, 401}},
 	// This request tries to gain access to the file by attaching it, by its hash, to an agenda item that the caller may
 	// edit.
-	{route: protocol.ExecuteCommand.Pattern(), content: contentStatuses{404, 404, 404, 404, 401},
-		body: `{"client":"c","command":"k-{who}","body":{"kind":"document.attach","data":{"item":"mine","document":"d-{who}","hash":"{hash}","name":"a.pdf"}}}`},
+	{
+		route:   protocol.ExecuteCommand.Pattern(),
+		content: contentStatuses{404, 404, 404, 404, 401},
+		body:    `{"client":"c","command":"k-{who}","body":{"kind":"document.attach","data":{"item":"mine","document":"d-{who}","hash":"{hash}","name":"a.pdf"}}}`,
+	},
 }
 
 // Only people who may see an agenda item can fetch the item's documents. Browsers must not cache these documents.
@@ -45,20 +48,35 @@ func TestDocumentAccess(t *testing.T) {
 	r := servertest.New(t)
 	secretary, hash, _ := prepareMeeting(t, r)
 	for _, who := range []string{"foreign", "former"} {
-		err := r.Services().AddPerson(t.Context(), roster.Person{ID: roster.PersonID(who), Kind: roster.KindPerson, Name: "Lê Văn Sáu"}, servertest.PIN)
+		err := r.Services().AddPerson(
+			t.Context(),
+			roster.Person{ID: roster.PersonID(who), Kind: roster.KindPerson, Name: "Lê Văn Sáu"},
+			servertest.PIN,
+		)
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "other", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}, Audience: []meeting.PersonID{servertest.Guest}})
+	secretary.runCommand(testMeetingID, meeting.AddItem{
+		ID:       "other",
+		Type:     meeting.ItemReport,
+		Details:  meeting.ItemDetails{Title: "Khác"},
+		Audience: []meeting.PersonID{servertest.Guest},
+	})
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: "former"}})
 	secretary.runCommand(testMeetingID, meeting.RemoveParticipant{Person: "former"})
 	secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
-	secretary.runCommand("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: "foreign", Roles: []meeting.Role{meeting.Secretary}}})
+	secretary.runCommand("m2", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "foreign", Roles: []meeting.Role{meeting.Secretary}},
+	})
 	secretary.runCommand("m2", meeting.AddItem{ID: "mine", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Của tôi"}})
 	ref := task.Ref{Task: "t-1"}
 	adminSocket := secretary.connect()
-	adminSocket.taskCommand(servertest.Secretary, "k1", task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
+	adminSocket.taskCommand(servertest.Secretary, "k1", task.Assign{
+		Ref:         ref,
+		Description: "Trình phương án",
+		Assignee:    task.Party{Person: servertest.Delegate},
+	})
 	file := task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "bao-cao.pdf"}}}
 	if m := adminSocket.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: ref, Message: file}); m.Type != protocol.TypeCommandDone {
 		t.Fatalf("%+v", m)
@@ -76,7 +94,9 @@ func TestDocumentAccess(t *testing.T) {
 			if strings.HasSuffix(path, "/commands") {
 				into = "m2"
 			}
-			fill := strings.NewReplacer("{meeting}", into, "{item}", "open", "{task}", "t-1", "{hash}", hash, "{page}", "3", "{who}", "x"+who).Replace
+			fill := strings.NewReplacer(
+				"{meeting}", into, "{item}", "open", "{task}", "t-1", "{hash}", hash, "{page}", "3", "{who}", "x"+who,
+			).Replace
 			var body io.Reader
 			if c.body != "" {
 				body = strings.NewReader(fill(c.body))
@@ -119,7 +139,14 @@ func TestMetricsAreForTheOperator(t *testing.T) {
 		}
 		return w.Code
 	}
-	for from, want := range map[string]int{"127.0.0.1:4000": 200, "[::1]:4000": 200, "[::ffff:127.0.0.1]:4000": 200, "192.168.1.20:4000": 404, "[fe80::1%eth0]:4000": 404, "": 404} {
+	for from, want := range map[string]int{
+		"127.0.0.1:4000":          200,
+		"[::1]:4000":              200,
+		"[::ffff:127.0.0.1]:4000": 200,
+		"192.168.1.20:4000":       404,
+		"[fe80::1%eth0]:4000":     404,
+		"":                        404,
+	} {
 		if got := scrape(handler, from, nil); got != want {
 			t.Errorf("from %q: %d, want %d", from, got, want)
 		}

@@ -71,8 +71,11 @@ type stallFixture struct {
 func newStallFixture(t testing.TB) *stallFixture {
 	r := servertest.New(t)
 	secretary, hash, _ := prepareMeeting(t, r)
-	f := &stallFixture{secretary: secretary, chair: newSignedInDevice(t, r, servertest.Chair),
-		documentPath: "/v1/meetings/" + testMeetingID + "/items/open/documents/" + hash}
+	f := &stallFixture{
+		secretary:    secretary,
+		chair:        newSignedInDevice(t, r, servertest.Chair),
+		documentPath: "/v1/meetings/" + testMeetingID + "/items/open/documents/" + hash,
+	}
 	f.chair.fillShelf(meeting.PrivateShelfID(servertest.Chair), meeting.ForPrivateLibrary, "diary")
 	return f
 }
@@ -81,7 +84,10 @@ func newStallFixture(t testing.TB) *stallFixture {
 func (f *stallFixture) stallEveryTransfer(t testing.TB, ballots int) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var requests sync.WaitGroup
-	stop = func() { cancel(); requests.Wait() }
+	stop = func() {
+		cancel()
+		requests.Wait()
+	}
 	t.Cleanup(stop)
 	data := protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID}
 	for _, path := range []string{
@@ -114,12 +120,21 @@ func TestStalledClientDelaysNobody(t *testing.T) { // [H80]
 	for _, kind := range []protocol.ExportKind{protocol.ExportPack, protocol.ExportForms, protocol.ExportData} {
 		f.secretary.export(protocol.ExportRequest{Kind: kind, Meeting: testMeetingID})
 	}
-	for _, path := range []string{f.documentPath + "/annotated?layer=shared", protocol.GetOfficialDraft.At(testMeetingID, "invitation.pdf").Path} {
+	for _, path := range []string{
+		f.documentPath + "/annotated?layer=shared",
+		protocol.GetOfficialDraft.At(testMeetingID, "invitation.pdf").Path,
+	} {
 		if status := f.secretary.callJSON("GET", path, nil, nil); status != http.StatusOK {
 			t.Errorf("%s: %d", path, status)
 		}
 	}
-	newSignedInDevice(t, f.chair.room, "").expectError("POST", protocol.CastSecretBallot.At().Path, protocol.SecretBallot{}, 400, protocol.CodeInvalid)
+	newSignedInDevice(t, f.chair.room, "").expectError(
+		"POST",
+		protocol.CastSecretBallot.At().Path,
+		protocol.SecretBallot{},
+		400,
+		protocol.CodeInvalid,
+	)
 	f.chair.expectError("POST", "/v1/documents?name=a.pdf", "one too many", 503, protocol.CodeUnavailable)
 	stop()
 	f.chair.upload("a.pdf", servertest.PDF("later", 1))
@@ -214,14 +229,21 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 	count := 0
 	addPerson := func(by roster.PersonID, positions int) error {
 		count++
-		c := roster.SetPerson{Person: roster.Person{ID: roster.PersonID(fmt.Sprint("p", count)), Name: fmt.Sprintf("Lê Văn %c%c", 'A'+count/26, 'a'+count%26)}}
+		c := roster.SetPerson{
+			Person: roster.Person{
+				ID:   roster.PersonID(fmt.Sprint("p", count)),
+				Name: fmt.Sprintf("Lê Văn %c%c", 'A'+count/26, 'a'+count%26),
+			},
+		}
 		for i := range positions {
 			c.Positions = append(c.Positions, org.Position{Unit: "u", Title: fmt.Sprint(i, strings.Repeat("<", 190))})
 		}
 		return actor.Do(t.Context(), roster.Actor{Person: by}, c)
 	}
-	first := org.Change{Units: []org.Unit{{ID: "u", Name: "Sở Nội vụ", Admins: []org.PersonID{servertest.Guest}}},
-		Positions: []org.Position{{Person: servertest.Guest, Unit: "u", Title: "Chánh Văn phòng"}}}
+	first := org.Change{
+		Units:     []org.Unit{{ID: "u", Name: "Sở Nội vụ", Admins: []org.PersonID{servertest.Guest}}},
+		Positions: []org.Position{{Person: servertest.Guest, Unit: "u", Title: "Chánh Văn phòng"}},
+	}
 	if err := actor.Do(t.Context(), roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: first}); err != nil {
 		t.Fatal(err)
 	}
@@ -239,7 +261,9 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 			t.Errorf("%s: %v after %d changes, at %d bytes", by, err, accepted, len(snapshot))
 		}
 	}
-	err := actor.Do(t.Context(), roster.Actor{Person: servertest.Guest}, roster.ChangeOrg{Change: org.Change{RemovedPositions: first.Positions}})
+	err := actor.Do(t.Context(), roster.Actor{Person: servertest.Guest}, roster.ChangeOrg{
+		Change: org.Change{RemovedPositions: first.Positions},
+	})
 	if err != nil {
 		t.Errorf("a change that shrinks the roster: %v", err)
 	}
@@ -259,8 +283,10 @@ func TestMeetingStreamStaysWithinOneMessage(t *testing.T) { // [H82]
 		count++
 		id := fmt.Sprint("v", count)
 		if err := secretary.room.Services().Registry.Submit(t.Context(), testMeetingID, engine.Command{
-			Key: engine.CommandKey{PersonID: servertest.Secretary, ClientID: "c", CommandID: id}, Actor: meeting.Actor{Person: servertest.Secretary},
-			Payload: meeting.PrepareVote{Item: "open", Vote: meeting.VoteID(id), Plan: plan}, OnResult: func(r engine.CommandResult) { results <- r },
+			Key:      engine.CommandKey{PersonID: servertest.Secretary, ClientID: "c", CommandID: id},
+			Actor:    meeting.Actor{Person: servertest.Secretary},
+			Payload:  meeting.PrepareVote{Item: "open", Vote: meeting.VoteID(id), Plan: plan},
+			OnResult: func(r engine.CommandResult) { results <- r },
 		}); err != nil {
 			t.Fatal(err)
 		}

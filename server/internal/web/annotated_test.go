@@ -65,7 +65,10 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 		t.Errorf("shared: %s", got)
 	}
 	if header.Get("Content-Type") != "application/pdf" || header.Get("Cache-Control") != "no-store" ||
-		!strings.Contains(header.Get("Content-Disposition"), "''B%C3%A1o%20c%C3%A1o%20%28b%E1%BA%A3n%20sao%20k%C3%A8m%20ghi%20ch%C3%BA%29.pdf") {
+		!strings.Contains(
+			header.Get("Content-Disposition"),
+			"''B%C3%A1o%20c%C3%A1o%20%28b%E1%BA%A3n%20sao%20k%C3%A8m%20ghi%20ch%C3%BA%29.pdf",
+		) {
 		t.Errorf("%v", header)
 	}
 	_, strokes = delegate.exportAnnotated("open", open, "private")
@@ -94,7 +97,13 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 	delegate.expectError("GET", path("open", closed, "?layer=private"), nil, http.StatusNotFound, protocol.CodeNotFound)
 	delegate.expectError("GET", path("open", open, ""), nil, http.StatusBadRequest, protocol.CodeInvalid)
 	delegate.expectError("GET", path("open", open, "?layer=chair"), nil, http.StatusBadRequest, protocol.CodeInvalid)
-	newSignedInDevice(t, r, "").expectError("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
+	newSignedInDevice(t, r, "").expectError(
+		"GET",
+		path("open", open, "?layer=shared"),
+		nil,
+		http.StatusUnauthorized,
+		protocol.CodeSignInRequired,
+	)
 }
 
 // When a new version of a document is exported, pen strokes from the earlier version are placed at the new position of
@@ -119,7 +128,8 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 	where := func(hash string) (out string) {
 		_, strokes := delegate.exportAnnotated("open", hash, "private")
 		for _, stroke := range strokes {
-			out += fmt.Sprintf("%s on %d %s%s; ", stroke.ID, stroke.Page, stroke.Subject, strings.TrimPrefix(stroke.Text, "bí mật "+stroke.ID))
+			out += fmt.Sprintf("%s on %d %s%s; ",
+				stroke.ID, stroke.Page, stroke.Subject, strings.TrimPrefix(stroke.Text, "bí mật "+stroke.ID))
 		}
 		return out
 	}
@@ -141,7 +151,12 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 	if delegate.callJSON("GET", carried("open", third, second), nil, &m) != 200 || fmt.Sprint(m.Pages) != "[2 0 3]" || len(m.Areas) != 2 {
 		t.Errorf("carried: %+v", m)
 	}
-	for _, path := range []string{carried("open", third, closed), carried("closed", closed, closed), carried("open", third, ""), carried("open", closed, third)} {
+	for _, path := range []string{
+		carried("open", third, closed),
+		carried("closed", closed, closed),
+		carried("open", third, ""),
+		carried("open", closed, third),
+	} {
 		delegate.expectError("GET", path, nil, 404, protocol.CodeNotFound)
 	}
 
@@ -160,7 +175,11 @@ func TestExportRechecksAccess(t *testing.T) {
 	guest := newSignedInDevice(t, r, servertest.Guest)
 	path := "/v1/meetings/m1/items/open/documents/" + open + "/annotated?layer=private"
 	r.BeforeAnnotate = func() {
-		secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Guest}})
+		secretary.runCommand(testMeetingID, meeting.SetAudience{
+			ID:         "open",
+			Restricted: true,
+			Audience:   []meeting.PersonID{servertest.Guest},
+		})
 	}
 	delegate.expectError("GET", path, nil, http.StatusNotFound, protocol.CodeNotFound)
 	r.BeforeAnnotate = func() {
@@ -176,7 +195,10 @@ func TestOnlyThePrivateExportHasTheSpeakingNote(t *testing.T) { // [W8]
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
-	delegate.connect(protocol.Position{Stream: notesStream}).sendCommand(notesStream, "k1", meeting.SetSpeakingNote{Item: "open", Text: "Ba ý"})
+	delegate.connect(protocol.Position{Stream: notesStream}).sendCommand(notesStream, "k1", meeting.SetSpeakingNote{
+		Item: "open",
+		Text: "Ba ý",
+	})
 	if _, got := delegate.exportAnnotated("open", open, "private"); len(got) != 1 || !got[0].IsIcon || got[0].Text != "Ba ý" {
 		t.Errorf("private: %+v", got)
 	}

@@ -78,8 +78,13 @@ func TestAppleProfile(t *testing.T) {
 	first := parseAppleProfile(t, fetch("/phonghop.mobileconfig"))
 	block, _ := pem.Decode(fetch("/authority.pem"))
 	for key, want := range map[string]string{
-		"PayloadType": "Configuration", "PayloadVersion": "1", "PayloadDisplayName": "Phòng họp số 1", "root PayloadType": "com.apple.security.root",
-		"root PayloadVersion": "1", "root PayloadDisplayName": "phonghop " + r.Fingerprint.ShortCode(), "root PayloadContent": base64.StdEncoding.EncodeToString(block.Bytes),
+		"PayloadType":             "Configuration",
+		"PayloadVersion":          "1",
+		"PayloadDisplayName":      "Phòng họp số 1",
+		"root PayloadType":        "com.apple.security.root",
+		"root PayloadVersion":     "1",
+		"root PayloadDisplayName": "phonghop " + r.Fingerprint.ShortCode(),
+		"root PayloadContent":     base64.StdEncoding.EncodeToString(block.Bytes),
 	} {
 		if first[key] != want {
 			t.Errorf("%s is %q, want %q", key, first[key], want)
@@ -130,7 +135,8 @@ func TestHelpListsDetectedSystemFirst(t *testing.T) {
 		}
 		page := string(data)
 		own, others, _ := strings.Cut(page, "<details>")
-		if !strings.Contains(own, `<section id="`+want.first+`">`) || strings.Count(own, "<section")+strings.Count(others, "<section") != 6 {
+		if !strings.Contains(own, `<section id="`+want.first+`">`) ||
+			strings.Count(own, "<section")+strings.Count(others, "<section") != 6 {
 			t.Errorf("%s: %s", agent, page)
 		}
 		if strings.Contains(page, "/help.png") != want.scans {

@@ -46,7 +46,10 @@ func BenchmarkAuditOverhead(b *testing.B) {
 		totalWith = totalWith + with
 		totalWithout = totalWithout + without
 	}
-	found, err := r.Services().AuditLog.Find(b.Context(), audit.Query{Categories: []protocol.AuditCategory{protocol.AuditDelivery}, Limit: 1 << 30})
+	found, err := r.Services().AuditLog.Find(b.Context(), audit.Query{
+		Categories: []protocol.AuditCategory{protocol.AuditDelivery},
+		Limit:      1 << 30,
+	})
 	if want := (len(ratios) + 1) * devices * documents; err != nil || len(found) != want {
 		b.Fatalf("%d deliveries were recorded, want %d; error: %v", len(found), want, err)
 	}
@@ -63,15 +66,28 @@ func preparePack(b *testing.B, r *servertest.Room, devices, documents, pages int
 	for i := range documents {
 		name := fmt.Sprintf("pack-%d.pdf", i)
 		hash := secretary.upload(name, servertest.PDF(name, pages)).Hash
-		secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: meeting.DocumentID(fmt.Sprint("pack-", i)), Title: name, Hash: hash, Name: name})
+		secretary.runCommand(testMeetingID, meeting.AttachDocument{
+			Item:     "open",
+			Document: meeting.DocumentID(fmt.Sprint("pack-", i)),
+			Title:    name,
+			Hash:     hash,
+			Name:     name,
+		})
 		paths = append(paths, openDocumentPath(hash)+"/info")
 		for page := 1; page <= pages; page++ {
-			paths = append(paths, fmt.Sprintf("%s/pages/%d?width=800", openDocumentPath(hash), page), fmt.Sprintf("%s/pages/%d/text", openDocumentPath(hash), page))
+			paths = append(paths,
+				fmt.Sprintf("%s/pages/%d?width=800", openDocumentPath(hash), page),
+				fmt.Sprintf("%s/pages/%d/text", openDocumentPath(hash), page),
+			)
 		}
 	}
 	for i := range devices {
 		id := fmt.Sprint("reader-", i)
-		err := r.Services().AddPerson(b.Context(), roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: id}, servertest.PIN)
+		err := r.Services().AddPerson(
+			b.Context(),
+			roster.Person{ID: roster.PersonID(id), Kind: roster.KindPerson, Name: id},
+			servertest.PIN,
+		)
 		if err != nil {
 			b.Fatal(err)
 		}

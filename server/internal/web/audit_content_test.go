@@ -33,7 +33,13 @@ func TestAuditorDoesNotSeeNamesOfSecretFiles(t *testing.T) { // [H71]
 	secretary, _, _ := prepareMeeting(t, r)
 	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
 	hash := secretary.upload(name, markedPDF()).Hash // recorded before the file has a grade
-	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d3", Hash: hash, Name: name, Handling: meeting.Handling{Grade: meeting.GradeSecret}})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "closed",
+		Document: "d3",
+		Hash:     hash,
+		Name:     name,
+		Handling: meeting.Handling{Grade: meeting.GradeSecret},
+	})
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "closed", Document: "d3"})
 	auditor := addPersonWithRole(t, r, roster.Auditor)
 	for _, form := range []string{"json", "csv"} {

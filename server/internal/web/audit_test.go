@@ -88,13 +88,26 @@ func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 	path := openDocumentPath(hash)
 	log := watchAuditLog(t, r)
 
-	for _, part := range []string{"/info", "?prefetch", "/pages/1?width=800", "/pages/1/tile?width=3200&x=0&y=0", "/pages/1/text", "/pages/1/texts"} {
+	for _, part := range []string{
+		"/info",
+		"?prefetch",
+		"/pages/1?width=800",
+		"/pages/1/tile?width=3200&x=0&y=0",
+		"/pages/1/text",
+		"/pages/1/texts",
+	} {
 		delegate.fetchBody(path + part)
 		delegate.fetchBody(path + "/pages/2?width=800")
 		log.expect(part, "delivered delegate bao-cao.pdf|Phiên họp thường kỳ")
 		r.AdvanceClock(time.Hour)
 	}
-	delegate.expectError("GET", strings.Replace(openDocumentPath(restrictedHash), "open", "closed", 1), nil, http.StatusNotFound, protocol.CodeNotFound)
+	delegate.expectError(
+		"GET",
+		strings.Replace(openDocumentPath(restrictedHash), "open", "closed", 1),
+		nil,
+		http.StatusNotFound,
+		protocol.CodeNotFound,
+	)
 	log.expect("refused request")
 	delegate.fetchBody(path)
 	delegate.fetchBody(path)
@@ -120,7 +133,9 @@ func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 	log.expect("page without scripts", "opened delegate bao-cao.pdf")
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	for _, c := range []meeting.Command{
-		meeting.OpenSitting{}, meeting.SetItemState{Item: "open", To: meeting.Running}, meeting.GivePresenter{Item: "open", To: servertest.Chair},
+		meeting.OpenSitting{},
+		meeting.SetItemState{Item: "open", To: meeting.Running},
+		meeting.GivePresenter{Item: "open", To: servertest.Chair},
 		meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: 2}},
 	} {
 		chair.runCommand(testMeetingID, c)
@@ -134,8 +149,11 @@ func TestMailedAttachmentsAreAudited(t *testing.T) { // [H70]
 	r := servertest.New(t)
 	log := watchAuditLog(t, r)
 	trail := audittrail.Trail{Log: r.Services().AuditLog}
-	mailing := mailqueue.Mailing{ID: "m1", Attachments: []mailqueue.Attachment{{Name: "giay-moi.pdf"}},
-		Emails: []mailqueue.Email{{Person: servertest.Chair}, {Person: servertest.Guest, NoAttachments: true}}}
+	mailing := mailqueue.Mailing{
+		ID:          "m1",
+		Attachments: []mailqueue.Attachment{{Name: "giay-moi.pdf"}},
+		Emails:      []mailqueue.Email{{Person: servertest.Chair}, {Person: servertest.Guest, NoAttachments: true}},
+	}
 	trail.RecordMailing(t.Context(), mailing)
 	trail.RecordMailing(t.Context(), mailing)
 	got := log.newRecords()
@@ -149,19 +167,39 @@ func TestRightsAndSettingsAreAudited(t *testing.T) { // [H70]
 	admin, _, _ := prepareMeeting(t, r)
 	log := watchAuditLog(t, r)
 	person := roster.Person{ID: "lan", Kind: roster.KindPerson, Name: "Lan"}
-	admin.expectStatus("POST", "/v1/people", protocol.CreatePersonRequest{Person: person.WithRoles(roster.Auditor), PIN: servertest.PIN}, http.StatusCreated)
+	admin.expectStatus(
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: person.WithRoles(roster.Auditor), PIN: servertest.PIN},
+		http.StatusCreated,
+	)
 	log.expect("new auditor", "person_added secretary Lan", "right_granted secretary Lan|auditor")
 	admin.callJSON("PUT", "/v1/people/lan", person.WithRoles(roster.Secretary), nil)
 	log.expect("other role", "right_granted secretary Lan|secretary", "right_revoked secretary Lan|auditor")
-	admin.expectStatus("POST", "/v1/organization/changes", org.Change{Units: []org.Unit{{ID: "u", Name: "Tài chính", Admins: []org.PersonID{"lan"}}}}, http.StatusNoContent)
+	admin.expectStatus(
+		"POST",
+		"/v1/organization/changes",
+		org.Change{Units: []org.Unit{{ID: "u", Name: "Tài chính", Admins: []org.PersonID{"lan"}}}},
+		http.StatusNoContent,
+	)
 	log.expect("unit administrator", "right_granted secretary Lan · Tài chính|unit_admin", "setting_changed secretary")
 
 	socket := admin.connect()
-	socket.send(protocol.Message{Type: protocol.TypeCommand, Command: "over-socket", Stream: protocol.MeetingStream(testMeetingID),
-		Body: encodeCommand(t, meeting.SetParticipant{Participant: meeting.Participant{Person: "lan", Roles: []meeting.Role{meeting.Secretary}}})})
+	socket.send(protocol.Message{
+		Type:    protocol.TypeCommand,
+		Command: "over-socket",
+		Stream:  protocol.MeetingStream(testMeetingID),
+		Body: encodeCommand(t, meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "lan", Roles: []meeting.Role{meeting.Secretary}},
+		}),
+	})
 	socket.readUntil(protocol.TypeCommandDone)
 	log.expect("participant", "participant_set secretary Lan · Phiên họp thường kỳ|participant meeting_secretary")
-	admin.runCommand(testMeetingID, meeting.SetAudience{ID: "closed", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, "lan"}})
+	admin.runCommand(testMeetingID, meeting.SetAudience{
+		ID:         "closed",
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Secretary, "lan"},
+	})
 	log.expect("audience", "item_restricted secretary Phiên họp thường kỳ|")
 
 	admin.expectStatus("PUT", "/v1/people/lan/contact", roster.Contact{Mail: "lan@example.vn"}, http.StatusOK)
@@ -170,7 +208,10 @@ func TestRightsAndSettingsAreAudited(t *testing.T) { // [H70]
 		t.Errorf("a setting outside the roster: recorded %+v", got)
 	}
 	admin.expectStatus("DELETE", "/v1/people/lan", nil, http.StatusNoContent)
-	if got := log.newRecords(); len(got) < 2 || got[0].What != protocol.AuditRightRevoked || got[1].What != protocol.AuditPersonRemoved || got[1].Title != "Lan" {
+	if got := log.newRecords(); len(got) < 2 ||
+		got[0].What != protocol.AuditRightRevoked ||
+		got[1].What != protocol.AuditPersonRemoved ||
+		got[1].Title != "Lan" {
 		t.Errorf("removal: recorded %+v", got)
 	}
 }
@@ -198,7 +239,15 @@ func TestActivitiesAreRecordedOnceAndSurviveRestore(t *testing.T) { // [H73]
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	log := watchAuditLog(t, r)
 	yesterday := time.Now().Add(-24 * time.Hour).UTC().Truncate(time.Second)
-	opened := protocol.DocumentActivity{ID: "a1", Action: protocol.AuditOpened, At: yesterday, Hash: hash, Meeting: testMeetingID, Item: "open", Name: "forged"}
+	opened := protocol.DocumentActivity{
+		ID:      "a1",
+		Action:  protocol.AuditOpened,
+		At:      yesterday,
+		Hash:    hash,
+		Meeting: testMeetingID,
+		Item:    "open",
+		Name:    "forged",
+	}
 	report := func(status int, activities ...protocol.DocumentActivity) {
 		t.Helper()
 		delegate.expectStatus("POST", "/v1/audit/activities", protocol.DocumentActivities{Activities: activities}, status)
@@ -225,7 +274,11 @@ func TestAuditorsFilterAndExportTheAuditLog(t *testing.T) { // [H71] [H74]
 	r := servertest.New(t)
 	_, hash, _ := prepareMeeting(t, r)
 	for id, roles := range map[roster.PersonID][]roster.Role{"auditor": {roster.Auditor}} {
-		err := r.Services().AddPerson(t.Context(), roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id)}.WithRoles(roles...), servertest.PIN)
+		err := r.Services().AddPerson(
+			t.Context(),
+			roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id)}.WithRoles(roles...),
+			servertest.PIN,
+		)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -236,11 +289,18 @@ func TestAuditorsFilterAndExportTheAuditLog(t *testing.T) { // [H71] [H74]
 
 	var page protocol.AuditLog
 	auditor.callJSON("GET", "/v1/audit?category=document,sign_in&person=delegate&text=BAO-CAO+thuong+ky", nil, &page)
-	if len(page.Records) != 1 || page.Records[0].What != protocol.AuditDownloaded || page.Records[0].Object != hash || page.RetentionDays != 365 || page.Head == "" {
+	if len(page.Records) != 1 ||
+		page.Records[0].What != protocol.AuditDownloaded ||
+		page.Records[0].Object != hash ||
+		page.RetentionDays != 365 ||
+		page.Head == "" {
 		t.Errorf("filtered page = %+v", page)
 	}
 	log.expect("reading", "log_read auditor |category=document,sign_in&person=delegate&text=BAO-CAO thuong ky")
-	in := csv.NewReader(strings.NewReader(strings.TrimPrefix(auditor.fetchBody("/v1/audit?format=csv&category=rights&text=auditor"), "\ufeff")))
+	in := csv.NewReader(strings.NewReader(strings.TrimPrefix(
+		auditor.fetchBody("/v1/audit?format=csv&category=rights&text=auditor"),
+		"\ufeff",
+	)))
 	in.FieldsPerRecord = -1
 	if rows, err := in.ReadAll(); err != nil || len(rows) < 5 || !slices.Equal(rows[4][4:7], []string{"Cấp quyền", "auditor", "Giám sát"}) {
 		t.Errorf("CSV = %q, %v", rows, err)
@@ -265,7 +325,13 @@ func TestBulkDownloadAlertsAuditors(t *testing.T) { // [H74]
 		}
 		id := fmt.Sprint("bulk-", i)
 		hash := auditor.upload(id+".pdf", servertest.PDF(id, 1)).Hash
-		auditor.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: meeting.DocumentID(id), Title: id, Hash: hash, Name: id + ".pdf"})
+		auditor.runCommand(testMeetingID, meeting.AttachDocument{
+			Item:     "open",
+			Document: meeting.DocumentID(id),
+			Title:    id,
+			Hash:     hash,
+			Name:     id + ".pdf",
+		})
 		delegate.fetchBody(openDocumentPath(hash))
 	}
 	if !hasAlert() {
@@ -286,7 +352,13 @@ func TestAdministratorWhoIsNoAuditorReadsOnlySignIns(t *testing.T) { // [H71]
 	_, hash, _ := prepareMeeting(t, r)
 	newSignedInDevice(t, r, servertest.Delegate).fetchBody(openDocumentPath(hash))
 	r.Services().AuditLog.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditBulkDownload})
-	addPersonWithRole(t, r, roster.Secretary).expectError("GET", "/v1/audit?category=sign_in", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	addPersonWithRole(t, r, roster.Secretary).expectError(
+		"GET",
+		"/v1/audit?category=sign_in",
+		nil,
+		http.StatusForbidden,
+		protocol.CodeNotAllowed,
+	)
 	admin := addPersonWithRole(t, r, roster.Administrator)
 
 	var page protocol.AuditLog
@@ -310,7 +382,12 @@ func TestOfficialStepsAndCorrectionsAreAudited(t *testing.T) { // [H70]
 	f := newOfficialFixture(t, r)
 	log := watchAuditLog(t, r)
 	ref := meeting.OfficialRef{Type: official.Minutes}
-	f.secretary.runCommand(f.meetingID, meeting.CorrectAttendance{Sitting: 1, Person: servertest.Guest, As: attendance.AttendsByPhone, Reason: "lý do riêng"})
+	f.secretary.runCommand(f.meetingID, meeting.CorrectAttendance{
+		Sitting: 1,
+		Person:  servertest.Guest,
+		As:      attendance.AttendsByPhone,
+		Reason:  "lý do riêng",
+	})
 	issued := f.issue(ref, 1)
 	var got []string
 	for _, record := range log.newRecords() {

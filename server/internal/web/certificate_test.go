@@ -43,9 +43,20 @@ func issueCertificate(t *testing.T, host string, notAfter time.Time) (root *x509
 			t.Fatal(err)
 		}
 	}
-	ca := &x509.Certificate{Subject: pkix.Name{CommonName: "CA của tỉnh"}, NotAfter: time.Now().AddDate(9, 0, 0), IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign}
+	ca := &x509.Certificate{
+		Subject:               pkix.Name{CommonName: "CA của tỉnh"},
+		NotAfter:              time.Now().AddDate(9, 0, 0),
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+		KeyUsage:              x509.KeyUsageCertSign,
+	}
 	ca = sign(ca, ca, keys[0], keys[0])
-	leaf := sign(&x509.Certificate{Subject: pkix.Name{CommonName: host}, NotAfter: notAfter, DNSNames: []string{host}}, ca, keys[1], keys[0])
+	leaf := sign(
+		&x509.Certificate{Subject: pkix.Name{CommonName: host}, NotAfter: notAfter, DNSNames: []string{host}},
+		ca,
+		keys[1],
+		keys[0],
+	)
 	key, err := x509.MarshalPKCS8PrivateKey(keys[1])
 	if err != nil {
 		t.Fatal(err)
@@ -86,7 +97,11 @@ func TestCertificateUpload(t *testing.T) {
 	if _, page := b.open("/certificate"); !strings.Contains(page, `name="then" value="/certificate"`) {
 		t.Fatalf("anonymous user did not get the sign-in page: %s", page)
 	}
-	status, page := b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/certificate"}}, b.baseURL)
+	status, page := b.send(
+		"/read/sign-in",
+		url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/certificate"}},
+		b.baseURL,
+	)
 	if status != http.StatusOK || !strings.Contains(page, `enctype="multipart/form-data"`) {
 		t.Fatalf("signed in: %d %s", status, page)
 	}
@@ -104,7 +119,11 @@ func TestCertificateUpload(t *testing.T) {
 	trusted := func() error {
 		pool := x509.NewCertPool()
 		pool.AddCert(root)
-		c, err := tls.Dial("tcp", strings.TrimPrefix(r.URL, "https://"), &tls.Config{RootCAs: pool, ServerName: "localhost", NextProtos: []string{"h2", "http/1.1"}})
+		c, err := tls.Dial("tcp", strings.TrimPrefix(r.URL, "https://"), &tls.Config{
+			RootCAs:    pool,
+			ServerName: "localhost",
+			NextProtos: []string{"h2", "http/1.1"},
+		})
 		if err == nil {
 			err = c.Close()
 		}

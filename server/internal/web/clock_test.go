@@ -38,7 +38,12 @@ func (d *testDevice) reportTime() {
 		_ = resp.Body.Close()
 		_ = ws.Close()
 	}()
-	(&testWebSocket{t: d.t, ws: ws}).send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "tablet", Now: d.room.Now()})
+	(&testWebSocket{t: d.t, ws: ws}).send(protocol.Message{
+		Type:     protocol.TypeHello,
+		Version:  protocol.Version,
+		ClientID: "tablet",
+		Now:      d.room.Now(),
+	})
 	_, _, _ = ws.ReadMessage() // the welcome, or the end of the connection if the time was set
 }
 
@@ -110,7 +115,9 @@ func (f *officialFixture) draftPoll(id string) {
 	for _, cmd := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
 		meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 5},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}},
+		},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}},
 		meeting.SubmitConsultation{},
 	} {
@@ -207,7 +214,10 @@ func TestNobodyIsLockedByAWrongClock(t *testing.T) { // [E13]
 		t.Fatal(err)
 	}
 	runJobs(t, r)
-	for _, goWrong := range []func(){func() { r.SetSystemClockError(46 * oneDay) }, func() { restartWithClockError(r, time.Minute, 46*oneDay) }} {
+	for _, goWrong := range []func(){
+		func() { r.SetSystemClockError(46 * oneDay) },
+		func() { restartWithClockError(r, time.Minute, 46*oneDay) },
+	} {
 		goWrong()
 		runJobs(t, r)
 		if len(r.Services().Registry.Roster().State().Locked) > 0 {
@@ -268,8 +278,12 @@ func TestDatesAreNotJudgedInDoubt(t *testing.T) { // [E13]
 	send := protocol.CommandRequest{Client: "c", Command: "send", Body: encodeCommand(t, meeting.SendConsultation{Submission: 1})}
 	f.chair.expectError("POST", "/v1/meetings/second/commands", send, http.StatusConflict, string(meeting.ClockInDoubt))
 	restartWithClockError(f.room, time.Hour, 366*oneDay)
-	assign := task.Assign{Ref: task.Ref{Task: "t1"}, Description: "Báo cáo", Assignee: task.Party{Person: servertest.Delegate},
-		Due: f.room.Now().Add(9 * oneDay).Format(time.DateOnly)}
+	assign := task.Assign{
+		Ref:         task.Ref{Task: "t1"},
+		Description: "Báo cáo",
+		Assignee:    task.Party{Person: servertest.Delegate},
+		Due:         f.room.Now().Add(9 * oneDay).Format(time.DateOnly),
+	}
 	if m := f.secretary.connect().taskCommand(servertest.Secretary, "k1", assign); m.Type != protocol.TypeCommandDone {
 		t.Errorf("a task that is due in nine days: %+v", m)
 	}
@@ -278,8 +292,12 @@ func TestDatesAreNotJudgedInDoubt(t *testing.T) { // [E13]
 func TestWrongClockLocksNoGuestAndSendsNoReminder(t *testing.T) { // [E13] [U15]
 	f := newClockFixture(t)
 	_, guest := addOutsider(f.secretary)
-	f.secretary.connect().taskCommand(servertest.Secretary, "k1", task.Assign{Ref: task.Ref{Task: "t1"}, Description: "Báo cáo",
-		Assignee: task.Party{Person: servertest.Delegate}, Due: f.room.Now().Add(9 * oneDay).Format(time.DateOnly)})
+	f.secretary.connect().taskCommand(servertest.Secretary, "k1", task.Assign{
+		Ref:         task.Ref{Task: "t1"},
+		Description: "Báo cáo",
+		Assignee:    task.Party{Person: servertest.Delegate},
+		Due:         f.room.Now().Add(9 * oneDay).Format(time.DateOnly),
+	})
 	f.room.SendReminders()
 	restartWithClockError(f.room, time.Hour, 21*oneDay)
 	if sent := f.room.SendReminders(); len(sent) > 0 || !guest.isSignedIn() {
@@ -302,7 +320,13 @@ func TestNumberingInDoubtAsksForTheDate(t *testing.T) { // [O6]
 	f.chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	f.chair.runCommand(testMeetingID, meeting.Close{})
 	f.approve(minutesRef, 1)
-	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1}, http.StatusConflict, string(meeting.ClockInDoubt))
+	f.secretary.expectError(
+		"POST",
+		f.path(minutesRef, "/number"),
+		protocol.NumberOfficial{Version: 1},
+		http.StatusConflict,
+		string(meeting.ClockInDoubt),
+	)
 	number := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Date: "2031-11-25"}).Number
 	f.secretary.setClock(f.room.Now())
 	if got := f.status(f.secretary, minutesRef).Document.Latest().Number; got != number || f.register("") != "minutes 1 approved" {

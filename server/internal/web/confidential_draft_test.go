@@ -49,7 +49,13 @@ func TestResolutionSharesRulesThatItsTextGetsAfterSubmission(t *testing.T) { // 
 			f.wantEmails("chair", "delegate")
 			f.wantLastEmail("Đề nghị đọc văn bản trong ứng dụng", "đầu tư")
 			for _, hash := range []string{v.File.Hash, scan} {
-				f.chair.expectError("GET", f.filePath(adoptedDraftRef, hash), nil, http.StatusForbidden, string(meeting.ConfidentialElsewhere))
+				f.chair.expectError(
+					"GET",
+					f.filePath(adoptedDraftRef, hash),
+					nil,
+					http.StatusForbidden,
+					string(meeting.ConfidentialElsewhere),
+				)
 			}
 		})
 	}
@@ -85,5 +91,11 @@ func TestOwnTextOfAConfidentialDraftHasNoPreview(t *testing.T) { // [A23]
 	own := f.secretary.upload("own.pdf", append(draft, "\n%another file\n"...)).Hash
 	f.configure(adoptedDraftRef, official.Settings{Source: official.File{Hash: own}})
 	f.secretary.runCommand(f.meetingID, meeting.SetDocumentHandling{Item: "i2", Document: "d", Handling: meeting.Handling{Watermark: true}})
-	f.secretary.expectError("GET", f.path(adoptedDraftRef, "/draft")+"&page=1&width=200", nil, http.StatusForbidden, string(meeting.ConfidentialElsewhere))
+	f.secretary.expectError(
+		"GET",
+		f.path(adoptedDraftRef, "/draft")+"&page=1&width=200",
+		nil,
+		http.StatusForbidden,
+		string(meeting.ConfidentialElsewhere),
+	)
 }

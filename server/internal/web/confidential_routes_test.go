@@ -56,10 +56,19 @@ func TestReaderCannotSubmitAConfidentialFile(t *testing.T) { // [A23]
 	r := servertest.New(t)
 	secretary, ordinary, _ := prepareMeeting(t, r)
 	hash := secretary.attachMarked(meeting.Handling{NoDownload: true})
-	secretary.runCommand(testMeetingID, meeting.RequestSubmission{Item: "open", From: servertest.Delegate, Due: r.Now().AddDate(0, 0, 2).Format("2006-01-02")})
+	secretary.runCommand(testMeetingID, meeting.RequestSubmission{
+		Item: "open",
+		From: servertest.Delegate,
+		Due:  r.Now().AddDate(0, 0, 2).Format("2006-01-02"),
+	})
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	delegate.runCommand(testMeetingID, meeting.Submit{Item: "open", Submission: "s1", Hash: ordinary, Name: "a.pdf"})
-	delegate.expectCommandRefused(testMeetingID, meeting.Submit{Item: "open", Submission: "s2", Hash: hash, Name: "a.pdf"}, 404, meeting.NotFound)
+	delegate.expectCommandRefused(
+		testMeetingID,
+		meeting.Submit{Item: "open", Submission: "s2", Hash: hash, Name: "a.pdf"},
+		404,
+		meeting.NotFound,
+	)
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
 	if _, data := delegate.fetch(filePath(testMeetingID, "open", hash)); bytes.Contains(data, []byte(contentMarker)) {
 		t.Error("the reader gets the file")
@@ -73,8 +82,17 @@ func TestRunningExportOmitsARemovedConfidentialDocument(t *testing.T) { // [A22]
 	secretary.attachMarked(meeting.Handling{NoDownload: true})
 	s := r.Services()
 	filesWritten := 0
-	job := export.Job{ExportRequest: protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID}, Person: s.Registry.Roster().State().People[servertest.Delegate], Now: r.Now(),
-		Registry: s.Registry, Documents: s.Documents, Confidential: s.Confidential, Notebooks: s.Notes, Progress: func(float64) error { return nil }, Warn: func(_, _ string) {}}
+	job := export.Job{
+		ExportRequest: protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID},
+		Person:        s.Registry.Roster().State().People[servertest.Delegate],
+		Now:           r.Now(),
+		Registry:      s.Registry,
+		Documents:     s.Documents,
+		Confidential:  s.Confidential,
+		Notebooks:     s.Notes,
+		Progress:      func(float64) error { return nil },
+		Warn:          func(_, _ string) {},
+	}
 	job.OnFile = func(_, _ string) {
 		filesWritten++
 		secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
@@ -137,7 +155,12 @@ func TestFileIsRefusedWhileItsRulesAreNotIndexed(t *testing.T) { // [A20]
 		t.Fatal(err)
 	}
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
-	_, err = r.Services().Confidential.Check(confidential.Request{Meeting: testMeetingID, Item: "open", Hash: hash, HasRules: found.HasRules})
+	_, err = r.Services().Confidential.Check(confidential.Request{
+		Meeting:  testMeetingID,
+		Item:     "open",
+		Hash:     hash,
+		HasRules: found.HasRules,
+	})
 	if err == nil {
 		t.Error("a request that began before the removal gets the file")
 	}

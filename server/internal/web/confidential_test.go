@@ -49,7 +49,13 @@ func (d *testDevice) fetch(path string) (responseHead, []byte) {
 func (d *testDevice) expectCommandRefused(id string, c meeting.Command, status int, code meeting.Code) {
 	d.t.Helper()
 	d.commandCount++
-	d.expectError("POST", "/v1/meetings/"+id+"/commands", protocol.CommandRequest{Client: "http", Command: commandID(d.commandCount), Body: encodeCommand(d.t, c)}, status, string(code))
+	d.expectError(
+		"POST",
+		"/v1/meetings/"+id+"/commands",
+		protocol.CommandRequest{Client: "http", Command: commandID(d.commandCount), Body: encodeCommand(d.t, c)},
+		status,
+		string(code),
+	)
 }
 
 // attachMarked adds the marked file to the item "open" as the document "d3".
@@ -80,7 +86,10 @@ func placesWithMarker(t *testing.T, devices []*testDevice, hash string) (found [
 				continue
 			}
 			for _, at := range [][2]string{{testMeetingID, "open"}, {testMeetingID, "closed"}, {meeting.SharedShelfID, "folder"}} {
-				path := strings.NewReplacer("{meeting}", at[0], "{item}", at[1], "{hash}", hash, "{page}", "1", "{task}", "t-1", "{document}", "d3").Replace(route)
+				path := strings.NewReplacer(
+					"{meeting}", at[0], "{item}", at[1], "{hash}", hash, "{page}", "1", "{task}", "t-1", "{document}",
+					"d3",
+				).Replace(route)
 				for _, handling := range []string{"", "&handling=1"} {
 					_, data := d.fetch(path + "?q=report&library=1&layer=shared&width=200" + handling)
 					check(route, data)
@@ -121,23 +130,50 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 	r.Start()
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.attachMarked(meeting.Handling{})
-	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d3", Hash: secretary.upload("b.pdf", markedPDF()).Hash, Name: "b.pdf"})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "closed",
+		Document: "d3",
+		Hash:     secretary.upload("b.pdf", markedPDF()).Hash,
+		Name:     "b.pdf",
+	})
 	secretary.runCommand(meeting.SharedShelfID, createShelfCommand(meeting.ForLibrary))
 	secretary.runCommand(meeting.SharedShelfID, meeting.AddItem{ID: "folder", Details: meeting.ItemDetails{Title: "Chung"}})
 	secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{Item: "folder", Document: "d3", Hash: hash, Name: "a.pdf"})
 	ref := task.Ref{Task: "t-1"}
 	socket := secretary.connectAs("tasks")
-	socket.taskCommand(servertest.Secretary, "k1", task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
-	socket.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: ref, Message: task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "a.pdf"}}}})
-	devices := []*testDevice{secretary, newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Screen), newOtherSystem(secretary, "portal").testDevice}
+	socket.taskCommand(servertest.Secretary, "k1", task.Assign{
+		Ref:         ref,
+		Description: "Trình phương án",
+		Assignee:    task.Party{Person: servertest.Delegate},
+	})
+	socket.taskCommand(servertest.Secretary, "k2", task.Answer{
+		Ref:     ref,
+		Message: task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "a.pdf"}}},
+	})
+	devices := []*testDevice{
+		secretary,
+		newSignedInDevice(t, r, servertest.Delegate),
+		newSignedInDevice(t, r, servertest.Screen),
+		newOtherSystem(secretary, "portal").testDevice,
+	}
 	if err := r.Services().Documents.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 
 	before := placesWithMarker(t, devices, hash)
 	const documentPath, taskDocumentPath = "/v1/meetings/{meeting}/items/{item}/documents/{hash}", "/v1/tasks/{task}/documents/{hash}"
-	for _, place := range []string{documentPath, documentPath + "/info", documentPath + "/annotated", documentPath + "/pages/{page}/text", taskDocumentPath,
-		documentPath + "/pages/{page}/texts", "/v1/search", "/v1/meetings/{meeting}/search", "/api/v1/meetings/{meeting}/files/{hash}", "data export"} {
+	for _, place := range []string{
+		documentPath,
+		documentPath + "/info",
+		documentPath + "/annotated",
+		documentPath + "/pages/{page}/text",
+		taskDocumentPath,
+		documentPath + "/pages/{page}/texts",
+		"/v1/search",
+		"/v1/meetings/{meeting}/search",
+		"/api/v1/meetings/{meeting}/files/{hash}",
+		"data export",
+	} {
 		if !slices.Contains(before, place) {
 			t.Errorf("the test cannot find an ordinary document in %s", place)
 		}
@@ -149,7 +185,13 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 			t.Errorf("with %+v the content is in %v", rules, found)
 		}
 	}
-	secretary.expectError("POST", filePath(testMeetingID, "open", hash)+"/rotated", protocol.RotatePagesRequest{Degrees: 90}, 403, protocol.CodeConfidential)
+	secretary.expectError(
+		"POST",
+		filePath(testMeetingID, "open", hash)+"/rotated",
+		protocol.RotatePagesRequest{Degrees: 90},
+		403,
+		protocol.CodeConfidential,
+	)
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
 	r.Stop()
 	r.Start()
@@ -176,8 +218,12 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 		seen := []string{string(clean)}
 		for _, d := range []*testDevice{delegate, projector, secretary} {
 			resp, data := d.fetch(base + image + "&handling=1")
-			if resp.StatusCode != 200 || resp.Header.Get("Cache-Control") != "no-store" || resp.Header.Get("ETag") != "" || slices.Contains(seen, string(data)) {
-				t.Errorf("%s: status %d, headers %v, same as another viewer's: %t", image, resp.StatusCode, resp.Header, slices.Contains(seen, string(data)))
+			if resp.StatusCode != 200 ||
+				resp.Header.Get("Cache-Control") != "no-store" ||
+				resp.Header.Get("ETag") != "" ||
+				slices.Contains(seen, string(data)) {
+				t.Errorf("%s: status %d, headers %v, same as another viewer's: %t",
+					image, resp.StatusCode, resp.Header, slices.Contains(seen, string(data)))
 			}
 			seen = append(seen, string(data))
 		}
@@ -185,7 +231,13 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 	if _, page := delegate.fetch("/read/" + testMeetingID + "/open/" + filepath.Base(base)); !bytes.Contains(page, []byte("handling=1")) {
 		t.Errorf("the page without scripts cannot show the document:\n%s", page)
 	}
-	for _, path := range []string{"?handling=1", "/annotated?layer=private&handling=1", "/original?handling=1", "/pages/1/text?handling=1", "/pages/1/texts?handling=1"} {
+	for _, path := range []string{
+		"?handling=1",
+		"/annotated?layer=private&handling=1",
+		"/original?handling=1",
+		"/pages/1/text?handling=1",
+		"/pages/1/texts?handling=1",
+	} {
 		secretary.expectError("GET", base+path, nil, 403, protocol.CodeConfidential)
 	}
 }
@@ -195,7 +247,9 @@ func TestExportsOfConfidentialDocuments(t *testing.T) { // [A22]
 	secretary, _, _ := prepareMeeting(t, r)
 	base := filePath(testMeetingID, "open", secretary.attachMarked(meeting.Handling{Watermark: true}))
 	isOmitted := func(status protocol.ExportStatus) bool {
-		return slices.ContainsFunc(status.Warnings, func(w protocol.ExportWarning) bool { return w.Code == protocol.WarningConfidentialOmitted })
+		return slices.ContainsFunc(status.Warnings, func(w protocol.ExportWarning) bool {
+			return w.Code == protocol.WarningConfidentialOmitted
+		})
 	}
 	countImages := func(pdf []byte) int {
 		return bytes.Count(bytes.ReplaceAll(pdf, []byte(" "), nil), []byte("/Subtype/Image"))
@@ -238,7 +292,9 @@ func TestCopyOfConfidentialFileKeepsItsRules(t *testing.T) { // [A23]
 	hash := secretary.attachMarked(meeting.Handling{NoDownload: true, Recall: meeting.RecallNow})
 	attach := meeting.AttachDocument{Item: "i", Document: "d", Hash: hash, Name: "a.pdf"}
 	secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
-	secretary.runCommand("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	secretary.runCommand("m2", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	secretary.runCommand("m2", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
 	newSignedInDevice(t, r, servertest.Delegate).expectCommandRefused("m2", attach, 404, meeting.NotFound)
 	secretary.runCommand("m2", attach)
@@ -294,7 +350,14 @@ func TestSecretsNeedAnIndependentLAN(t *testing.T) { // [A26] [A27] [A28]
 	if plain := secretary.upload("b.pdf", markedPDF()); file.SecrecyStamp != string(meeting.GradeSecret) || plain.SecrecyStamp != "" {
 		t.Errorf("stamps %q and %q", file.SecrecyStamp, plain.SecrecyStamp)
 	}
-	attach := meeting.AttachDocument{Item: "closed", Document: "d3", Title: "Báo cáo 12", Hash: file.Hash, Name: "a.pdf", Handling: meeting.Handling{Grade: meeting.GradeSecret}}
+	attach := meeting.AttachDocument{
+		Item:     "closed",
+		Document: "d3",
+		Title:    "Báo cáo 12",
+		Hash:     file.Hash,
+		Name:     "a.pdf",
+		Handling: meeting.Handling{Grade: meeting.GradeSecret},
+	}
 	secretary.expectCommandRefused(testMeetingID, attach, 403, meeting.NeedsIndependentLAN)
 	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
 	secretary.runCommand(testMeetingID, attach)
@@ -310,13 +373,20 @@ func TestSecretsNeedAnIndependentLAN(t *testing.T) { // [A26] [A27] [A28]
 		t.Errorf("with a default route: %+v", problem)
 	}
 
-	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "closed", Document: "d3"})
 	for d, title := range map[*testDevice]string{secretary: "Báo cáo 12", newSignedInDevice(t, r, servertest.Delegate): ""} {
 		var register protocol.SecretRegister
 		d.callJSON("GET", "/v1/secret-register", nil, &register)
 		e := register.Entries
-		if len(e) != 1 || e[0].Number != "1" || e[0].Title != title || !e[0].Recalled || e[0].By != "Trần Thu Vân" || (len(e[0].Recipients) == 1) != (title != "") {
+		if len(e) != 1 ||
+			e[0].Number != "1" ||
+			e[0].Title != title ||
+			!e[0].Recalled ||
+			e[0].By != "Trần Thu Vân" ||
+			(len(e[0].Recipients) == 1) != (title != "") {
 			t.Errorf("register, want the title %q: %+v", title, e)
 		}
 	}

@@ -17,12 +17,19 @@ import (
 func TestConsultationIsMailedOncePerOccasion(t *testing.T) { // [Y2]
 	const id = "plan"
 	r := servertest.New(t)
-	f := &officialFixture{t: t, room: r, secretary: newSignedInDevice(t, r, servertest.Secretary), chair: newSignedInDevice(t, r, servertest.Chair)}
+	f := &officialFixture{
+		t:         t,
+		room:      r,
+		secretary: newSignedInDevice(t, r, servertest.Secretary),
+		chair:     newSignedInDevice(t, r, servertest.Chair),
+	}
 	f.setAddresses()
 	for _, cmd := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
 		meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua", "Bố trí kinh phí"}, Workdays: 2},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}},
+		},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}},
 		meeting.SubmitConsultation{},
 	} {

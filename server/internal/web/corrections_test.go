@@ -16,7 +16,12 @@ import (
 func TestCorrectionAfterClosingChangesSubmittedMinutes(t *testing.T) { // [C37]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
-	f.secretary.runCommand(testMeetingID, meeting.CorrectAttendance{Sitting: 1, Person: servertest.Delegate, As: attendance.AttendsByPhone, Reason: "Dự từ xa"})
+	f.secretary.runCommand(testMeetingID, meeting.CorrectAttendance{
+		Sitting: 1,
+		Person:  servertest.Delegate,
+		As:      attendance.AttendsByPhone,
+		Reason:  "Dự từ xa",
+	})
 	var text protocol.OfficialText
 	f.secretary.callJSON("GET", f.textPath(), nil, &text)
 	if !slices.ContainsFunc(text.Passages, func(p protocol.Passage) bool { return strings.Contains(p.Text, "dự qua điện thoại") }) {
@@ -40,8 +45,12 @@ func TestSecretaryIsToldWhoHasATaskButIsNoRecipient(t *testing.T) { // [O4]
 	f := newOfficialFixture(t, servertest.New(t)).withAnotherMeeting("small")
 	socket := f.secretary.connect()
 	for _, who := range []task.PersonID{servertest.Chair, servertest.Guest} {
-		socket.taskCommand(servertest.Secretary, "k"+string(who), task.Assign{Ref: task.Ref{Task: task.ID(who)}, Description: "Báo cáo",
-			Assignee: task.Party{Person: who}, Source: task.Source{Meeting: "small"}})
+		socket.taskCommand(servertest.Secretary, "k"+string(who), task.Assign{
+			Ref:         task.Ref{Task: task.ID(who)},
+			Description: "Báo cáo",
+			Assignee:    task.Party{Person: who},
+			Source:      task.Source{Meeting: "small"},
+		})
 	}
 	want := f.room.Services().Registry.Roster().State().People[servertest.Guest].Name
 	if got := f.status(f.secretary, meeting.OfficialRef{Type: official.Notice}).OmittedAssignees; !slices.Equal(got, []string{want}) {
@@ -54,7 +63,9 @@ func TestSecretaryIsToldOfADoneItemThatTheMinutesCallUnopened(t *testing.T) { //
 	f.meetingID = "brief"
 	f.secretary.runCommand(f.meetingID, meeting.Create{Description: meeting.Description{Title: "Giao ban", Place: "Hội trường"}})
 	f.secretary.runCommand(f.meetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	f.secretary.runCommand(f.meetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+	f.secretary.runCommand(f.meetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
+	})
 	f.secretary.runCommand(f.meetingID, meeting.Publish{})
 	for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "a", To: meeting.Running}, meeting.Close{}} {
 		f.chair.runCommand(f.meetingID, c)

@@ -37,7 +37,13 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 	if status != http.StatusNoContent {
 		t.Fatal(status)
 	}
-	chair.expectError("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 1, Ready: 2}, http.StatusBadRequest, protocol.CodeInvalid)
+	chair.expectError(
+		"PUT",
+		"/v1/devices/current",
+		protocol.DeviceReport{Documents: 1, Ready: 2},
+		http.StatusBadRequest,
+		protocol.CodeInvalid,
+	)
 	all := admin.allDevices()
 	if len(all) != 3 || all[0].Person != servertest.Chair {
 		t.Fatalf("devices = %+v, want 3 with the connected one first", all)

@@ -51,7 +51,9 @@ func TestUploaderErasesAndUploadsAgain(t *testing.T) { // [H60] [H62a]
 	delegate.erase(hash, 1)
 	delegate.erase(hash, 1)
 	e := delegate.onlyErasure(r)
-	if e.State != protocol.ErasureErased || e.Name == "" || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
+	if e.State != protocol.ErasureErased ||
+		e.Name == "" ||
+		len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
 		t.Errorf("the uploader sees %+v", e)
 	}
 	if e := secretary.onlyErasure(r); e.Name != "" || !e.MayAllowUpload || strings.Contains(string(chair.rawGet("/v1/erasures")), hash) {
@@ -71,7 +73,8 @@ func TestUploaderErasesAndUploadsAgain(t *testing.T) { // [H60] [H62a]
 	r.Stop()
 	r.Start()
 	records, err := r.Services().AuditLog.Find(t.Context(), audit.Query{Limit: 1000})
-	if e := delegate.onlyErasure(r); e.State != protocol.ErasureRestored || !strings.Contains(fmt.Sprint(records), "erased_upload_allowed") {
+	if e := delegate.onlyErasure(r); e.State != protocol.ErasureRestored ||
+		!strings.Contains(fmt.Sprint(records), "erased_upload_allowed") {
 		t.Errorf("after the upload: %+v, or the permission is not logged (%v)", e, err)
 	}
 	delegate.expectStatus("GET", filePath(shelf, "folder", hash)+"/pages/1/text", nil, http.StatusOK)
@@ -86,7 +89,13 @@ func TestOnlyASecretaryOfTheFileAllowsItsUpload(t *testing.T) { // [H62a]
 	secretary, hash, _ := prepareMeeting(t, r)
 	secretary.erase(hash, 1)
 	for _, role := range []roster.Role{roster.Secretary, roster.Administrator} {
-		addPersonWithRole(t, r, role).expectError("POST", "/v1/erasures/"+hash+"/upload-permission", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+		addPersonWithRole(t, r, role).expectError(
+			"POST",
+			"/v1/erasures/"+hash+"/upload-permission",
+			nil,
+			http.StatusForbidden,
+			protocol.CodeNotAllowed,
+		)
 	}
 	secretary.expectStatus("POST", "/v1/erasures/"+hash+"/upload-permission", nil, http.StatusOK)
 }
@@ -106,7 +115,13 @@ func TestUploadersNeedTheSecondPersonAndHaveALimit(t *testing.T) { // [H60] [H61
 	for n := 2; n <= 11; n++ {
 		id := fmt.Sprint("d", n)
 		hash := delegate.upload("a.pdf", servertest.PDF(id, 1)).Hash
-		delegate.runCommand(shelf, meeting.AttachDocument{Item: "folder", Document: meeting.DocumentID(id), Title: id, Hash: hash, Name: "a.pdf"})
+		delegate.runCommand(shelf, meeting.AttachDocument{
+			Item:     "folder",
+			Document: meeting.DocumentID(id),
+			Title:    id,
+			Hash:     hash,
+			Name:     "a.pdf",
+		})
 		if status := delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil); (status == http.StatusOK) != (n <= 10) {
 			t.Errorf("request %d: status %d", n, status)
 		}
@@ -133,7 +148,9 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 	for _, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
 		meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}},
+		},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}},
 		meeting.AttachDocument{Item: meeting.ConsultationItem, Document: "d", Title: "Dự thảo", Hash: wrong, Name: "a.pdf"},
 		meeting.ReplaceDocument{Item: meeting.ConsultationItem, Document: "d", Hash: sent, Name: "a.pdf"},
@@ -147,7 +164,10 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 
 	answerWith := func(content string) string {
 		hash := delegate.upload("a.pdf", servertest.PDF(content, 1)).Hash
-		delegate.runCommand(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}}, File: secretariat.AnswerFile{File: official.File{Hash: hash}, Name: "a.pdf"}})
+		delegate.runCommand(id, meeting.AnswerConsultation{
+			Ballots: []poll.Ballot{{Marks: []int{0}}},
+			File:    secretariat.AnswerFile{File: official.File{Hash: hash}, Name: "a.pdf"},
+		})
 		return hash
 	}
 	replaced := answerWith("private")
@@ -167,7 +187,10 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 	progress := addTaskWithFile(t, r, servertest.PDF("progress", 1))
 	ref := task.Ref{Task: "t"}
 	result := delegate.upload("a.pdf", servertest.PDF("result", 1)).Hash
-	delegate.connect().taskCommand(servertest.Delegate, "k4", task.Submit{Ref: ref, Message: task.Message{Step: "r", Text: "Xong", Files: []task.File{{Hash: result, Name: "a.pdf"}}}})
+	delegate.connect().taskCommand(servertest.Delegate, "k4", task.Submit{
+		Ref:     ref,
+		Message: task.Message{Step: "r", Text: "Xong", Files: []task.File{{Hash: result, Name: "a.pdf"}}},
+	})
 	expectProtected(result, delegate)
 	secretary.connect().taskCommand(servertest.Secretary, "k5", task.Confirm{Ref: ref, Result: "r"})
 	expectProtected(result, delegate)
@@ -190,10 +213,18 @@ func TestStandingDocumentIsListedBrieflyAndCheckedInFull(t *testing.T) { // [H60
 	}
 	var found protocol.ErasableFiles
 	secretary.callJSON("GET", "/v1/erasable-files?q=quy-che", nil, &found)
-	if len(found.Files) != 1 || found.Files[0].Places != 22 || fmt.Sprint(found.Files[0].Meetings) != "[later16 later17 later18 later19 later20]" {
+	if len(found.Files) != 1 ||
+		found.Files[0].Places != 22 ||
+		fmt.Sprint(found.Files[0].Meetings) != "[later16 later17 later18 later19 later20]" {
 		t.Errorf("erasable files: %+v", found)
 	}
-	secretary.expectError("PUT", "/v1/erasures/"+hash, protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 22}, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
+	secretary.expectError(
+		"PUT",
+		"/v1/erasures/"+hash,
+		protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 22},
+		http.StatusUnprocessableEntity,
+		protocol.CodeOfficialRecord,
+	)
 }
 
 func TestErasedFileIsNotPutToAVote(t *testing.T) { // [H60] [Q21]
@@ -209,9 +240,17 @@ func TestErasedFileIsNotPutToAVote(t *testing.T) { // [H60] [Q21]
 
 func voteAboutFirstDocument() meeting.Command {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	return meeting.PrepareVote{Item: "open", Vote: "v", Plan: meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Everybody,
-		About: meeting.PageRef{Document: "d1", Page: 1},
-		Poll:  poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}}
+	return meeting.PrepareVote{Item: "open", Vote: "v", Plan: meeting.VotePlan{
+		Question: "Thông qua?",
+		Electors: meeting.Everybody,
+		About:    meeting.PageRef{Document: "d1", Page: 1},
+		Poll: poll.Poll{
+			Method:  poll.Approve,
+			Mode:    poll.NamesShownLive,
+			Options: poll.StandardAnswers(poll.AnswerSetLaw, false),
+			Rule:    rule,
+		},
+	}}
 }
 
 func TestGradedFileCannotBeErased(t *testing.T) { // [H60]
@@ -229,13 +268,19 @@ func TestOldConfirmedResultStaysProtectedAndReadable(t *testing.T) { // [H60] [Z
 	ref := task.Ref{Task: "t"}
 	addTaskWithFile(t, r, servertest.PDF("progress", 1))
 	result := delegate.upload("a.pdf", servertest.PDF("result", 1)).Hash
-	delegate.connect().taskCommand(servertest.Delegate, "k4", task.Submit{Ref: ref, Message: task.Message{Step: "r", Text: "Xong", Files: []task.File{{Hash: result, Name: "a.pdf"}}}})
+	delegate.connect().taskCommand(servertest.Delegate, "k4", task.Submit{
+		Ref:     ref,
+		Message: task.Message{Step: "r", Text: "Xong", Files: []task.File{{Hash: result, Name: "a.pdf"}}},
+	})
 	socket := secretary.connect()
 	socket.taskCommand(servertest.Secretary, "k5", task.Confirm{Ref: ref, Result: "r"})
 	r.AdvanceClock(time.Hour)
 	for i := range 200 { // as many finished tasks as a person's list keeps
 		later := task.Ref{Task: task.ID(fmt.Sprint("x", i))}
-		for j, c := range []task.Command{task.Assign{Ref: later, Description: "x", Assignee: task.Party{Person: servertest.Delegate}}, task.Confirm{Ref: later}} {
+		for j, c := range []task.Command{
+			task.Assign{Ref: later, Description: "x", Assignee: task.Party{Person: servertest.Delegate}},
+			task.Confirm{Ref: later},
+		} {
 			if m := socket.taskCommand(servertest.Secretary, fmt.Sprint("c", i, "-", j), c); m.Type != protocol.TypeCommandDone {
 				t.Fatalf("%+v", m)
 			}
@@ -253,8 +298,16 @@ func TestUploadingAFileOfTheOfficeDoesNotMakeItOnesOwn(t *testing.T) { // [H60]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.upload("a.pdf", servertest.PDF("office", 3)).Hash
-	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "office", Title: "Báo cáo", Hash: hash, Name: "a.pdf"})
-	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "open",
+		Document: "office",
+		Title:    "Báo cáo",
+		Hash:     hash,
+		Name:     "a.pdf",
+	})
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	delegate.upload("a.pdf", servertest.PDF("office", 3))
 	delegate.expectError("PUT", "/v1/erasures/"+hash, anyErasure, http.StatusNotFound, protocol.CodeNotFound)
@@ -264,11 +317,23 @@ func TestOwnFileCannotBeErasedOnceOthersDependOnIt(t *testing.T) { // [H60]
 	for name, change := range map[string]func(secretary, delegate, chair *testDevice, hash string){
 		"unchanged": nil,
 		"in a second item": func(_, delegate, _ *testDevice, hash string) {
-			delegate.runCommand(testMeetingID, meeting.AddItem{ID: "second", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Hai"}})
-			delegate.runCommand(testMeetingID, meeting.AttachDocument{Item: "second", Document: "copy", Title: "Bản sao", Hash: hash, Name: "a.pdf"})
+			delegate.runCommand(testMeetingID, meeting.AddItem{
+				ID:      "second",
+				Type:    meeting.ItemReport,
+				Details: meeting.ItemDetails{Title: "Hai"},
+			})
+			delegate.runCommand(testMeetingID, meeting.AttachDocument{
+				Item:     "second",
+				Document: "copy",
+				Title:    "Bản sao",
+				Hash:     hash,
+				Name:     "a.pdf",
+			})
 		},
 		"no longer managed": func(secretary, _, _ *testDevice, _ string) {
-			secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
+			secretary.runCommand(testMeetingID, meeting.SetParticipant{
+				Participant: meeting.Participant{Person: servertest.Delegate, Member: true},
+			})
 		},
 		"in a closed meeting": func(secretary, _, chair *testDevice, _ string) {
 			secretary.runCommand(testMeetingID, meeting.Publish{})
@@ -280,10 +345,18 @@ func TestOwnFileCannotBeErasedOnceOthersDependOnIt(t *testing.T) { // [H60]
 			r := servertest.New(t)
 			secretary, _, _ := prepareMeeting(t, r)
 			delegate := newSignedInDevice(t, r, servertest.Delegate)
-			secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+			secretary.runCommand(testMeetingID, meeting.SetParticipant{
+				Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+			})
 			hash := delegate.upload("a.pdf", servertest.PDF("own", 1)).Hash
 			want := http.StatusOK
-			delegate.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "own", Title: "Báo cáo", Hash: hash, Name: "a.pdf"})
+			delegate.runCommand(testMeetingID, meeting.AttachDocument{
+				Item:     "open",
+				Document: "own",
+				Title:    "Báo cáo",
+				Hash:     hash,
+				Name:     "a.pdf",
+			})
 			if change != nil {
 				change(secretary, delegate, newSignedInDevice(t, r, servertest.Chair), hash)
 				want = http.StatusNotFound
@@ -301,7 +374,11 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 			secretary, _, _ := prepareMeeting(t, r)
 			delegate := newSignedInDevice(t, r, servertest.Delegate)
 			log := r.EventLog()
-			secretary.runCommand(testMeetingID, meeting.RequestSubmission{Item: "open", From: servertest.Delegate, Due: r.Now().AddDate(0, 0, 20).Format(time.DateOnly)})
+			secretary.runCommand(testMeetingID, meeting.RequestSubmission{
+				Item: "open",
+				From: servertest.Delegate,
+				Due:  r.Now().AddDate(0, 0, 20).Format(time.DateOnly),
+			})
 			hash := delegate.upload("a.pdf", servertest.PDF("submitted", 1)).Hash
 			delegate.runCommand(testMeetingID, meeting.Submit{Item: "open", Submission: "s", Hash: hash, Name: "a.pdf"})
 			r.StopBackgroundJobs()
@@ -312,7 +389,10 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 			log.BeforeAppend(func(b engine.LogWriteBatch) {
 				switch {
 				case b.Owner == protocol.MeetingStream(testMeetingID):
-					go func() { status <- erase(); started() }()
+					go func() {
+						status <- erase()
+						started()
+					}()
 					<-erasing
 					time.Sleep(100 * time.Millisecond) // a second check that does not wait would pass now
 				case bytes.Contains(b.Entries[0].Body, []byte(roster.FileErased{}.Kind())):
@@ -342,7 +422,11 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 	r := servertest.New(t)
 	_, first, _ := prepareMeeting(t, r)
-	err := r.Services().AddPerson(t.Context(), roster.Person{ID: "reviewer", Name: "Người duyệt"}.WithRoles(roster.Secretary), servertest.PIN)
+	err := r.Services().AddPerson(
+		t.Context(),
+		roster.Person{ID: "reviewer", Name: "Người duyệt"}.WithRoles(roster.Secretary),
+		servertest.PIN,
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -350,7 +434,13 @@ func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 	reviewer := newSignedInDevice(t, r, "reviewer")
 	second := secretary.upload("b.pdf", servertest.PDF("second", 1)).Hash
 	secretary.runCommand(testMeetingID, meeting.TakeOver{})
-	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "second", Title: "Bản hai", Hash: second, Name: "b.pdf"})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "open",
+		Document: "second",
+		Title:    "Bản hai",
+		Hash:     second,
+		Name:     "b.pdf",
+	})
 	setSecurityProfile(t, r, security.Level2)
 	original := document.OriginalFile{Hash: strings.Repeat("0", 64), Name: "a.docx", SizeBytes: 1}
 	for _, hash := range []string{first, second} { // the second conversion appears while the first request waits

@@ -28,7 +28,10 @@ func attachScanAndOfficeFile(t *testing.T, r *servertest.Room) (secretary *testD
 	r.WithConverter = true
 	r.Start()
 	secretary, _, _ = prepareMeeting(t, r)
-	for id, content := range map[meeting.DocumentID][]byte{"scan": servertest.PDF(servertest.TitlePrefixNoText, 2), "office": []byte("office " + erasedMarker)} {
+	for id, content := range map[meeting.DocumentID][]byte{
+		"scan":   servertest.PDF(servertest.TitlePrefixNoText, 2),
+		"office": []byte("office " + erasedMarker),
+	} {
 		hash := secretary.upload("a.docx", content).Hash
 		secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: id, Hash: hash, Name: "a.pdf"})
 		hashes = append(hashes, hash)
@@ -47,7 +50,9 @@ func (d *testDevice) wantErasures(r *servertest.Room, want protocol.ErasureState
 	var all protocol.Erasures
 	err := r.Services().Erasure.Finish(d.t.Context())
 	d.callJSON("GET", "/v1/erasures", nil, &all)
-	if (err == nil) != (want == protocol.ErasureErased) || len(all.Erasures) == 0 || slices.ContainsFunc(all.Erasures, func(e protocol.Erasure) bool { return e.State != want }) {
+	if (err == nil) != (want == protocol.ErasureErased) ||
+		len(all.Erasures) == 0 ||
+		slices.ContainsFunc(all.Erasures, func(e protocol.Erasure) bool { return e.State != want }) {
 		d.t.Fatalf("erasures: %+v, %v; want the state %s", all, err, want)
 	}
 }
@@ -91,7 +96,9 @@ func TestErasureInPostgreSQLAndS3(t *testing.T) { // [H62] [H63]
 			}
 			secretary, hashes := attachScanAndOfficeFile(t, r)
 			server.ExecInDatabaseAtURL(t, url, "ANALYZE") // as autovacuum does; the statistics hold sample values
-			if len(inDatabase()) == 0 || len(filesWithText(t, r.Dir(), erasedMarkerEnd)) != 1 || (store == "S3") != (len(bucket.ObjectsContaining(erasedMarkerEnd)) == 1) {
+			if len(inDatabase()) == 0 ||
+				len(filesWithText(t, r.Dir(), erasedMarkerEnd)) != 1 ||
+				(store == "S3") != (len(bucket.ObjectsContaining(erasedMarkerEnd)) == 1) {
 				t.Fatal("before the erasure, a store lacks the marker")
 			}
 

@@ -69,11 +69,18 @@ func addTaskWithFile(t *testing.T, r *servertest.Room, content []byte) (hash str
 	secretary := newSignedInDevice(t, r, servertest.Secretary)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	ref := task.Ref{Task: "t"}
-	secretary.connect().taskCommand(servertest.Secretary, "k1", task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}})
+	secretary.connect().taskCommand(servertest.Secretary, "k1", task.Assign{
+		Ref:         ref,
+		Description: "Trình phương án",
+		Assignee:    task.Party{Person: servertest.Delegate},
+	})
 	socket := delegate.connect()
 	socket.taskCommand(servertest.Delegate, "k2", task.Accept{Ref: ref})
 	hash = delegate.upload("tien-do.pdf", content).Hash
-	m := socket.taskCommand(servertest.Delegate, "k3", task.Report{Ref: ref, Message: task.Message{Step: "s", Files: []task.File{{Hash: hash, Name: "tien-do.pdf"}}}})
+	m := socket.taskCommand(servertest.Delegate, "k3", task.Report{
+		Ref:     ref,
+		Message: task.Message{Step: "s", Files: []task.File{{Hash: hash, Name: "tien-do.pdf"}}},
+	})
 	if m.Type != protocol.TypeCommandDone {
 		t.Fatalf("report: %+v", m)
 	}
@@ -84,10 +91,29 @@ func addTaskWithFile(t *testing.T, r *servertest.Room, content []byte) (hash str
 func (d *testDevice) everythingServed(t *testing.T, hash, otherHash string) map[string]string {
 	d.t.Helper()
 	out := map[string]string{}
-	paths := []string{"/v1/meetings", "/v1/meetings/m1", "/v1/meetings/m1/search?q=" + erasedMarker[:8], "/v1/search?q=" + erasedMarker[:8], "/v1/server-log", "/v1/erasures", "/v1/erasable-files"}
+	paths := []string{
+		"/v1/meetings",
+		"/v1/meetings/m1",
+		"/v1/meetings/m1/search?q=" + erasedMarker[:8],
+		"/v1/search?q=" + erasedMarker[:8],
+		"/v1/server-log",
+		"/v1/erasures",
+		"/v1/erasable-files",
+	}
 	for _, place := range []string{"/v1/meetings/m1/items/open", "/v1/meetings/" + meeting.SharedShelfID + "/items/folder", "/v1/tasks/t"} {
-		for _, part := range []string{"", "/info", "/original", "/annotated?layer=shared", "/position-map?from=" + otherHash, "/changes?from=" + otherHash,
-			"/pages/1?width=200", "/pages/1/tile?width=3200&x=0&y=0", "/pages/1/text", "/pages/2/text", "/pages/1/texts"} {
+		for _, part := range []string{
+			"",
+			"/info",
+			"/original",
+			"/annotated?layer=shared",
+			"/position-map?from=" + otherHash,
+			"/changes?from=" + otherHash,
+			"/pages/1?width=200",
+			"/pages/1/tile?width=3200&x=0&y=0",
+			"/pages/1/text",
+			"/pages/2/text",
+			"/pages/1/texts",
+		} {
 			paths = append(paths, place+"/documents/"+hash+part)
 		}
 	}
@@ -100,7 +126,13 @@ func (d *testDevice) everythingServed(t *testing.T, hash, otherHash string) map[
 	}
 	pack, _ := d.export(protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: testMeetingID})
 	out["pack"] = string(pack)
-	out["streams"] = string(d.connect(protocol.Position{Stream: protocol.RoomStream}, protocol.Position{Stream: "meeting/m1"}, protocol.Position{Stream: "item/m1/open"}).readAllPendingBytes())
+	out["streams"] = string(
+		d.connect(
+			protocol.Position{Stream: protocol.RoomStream},
+			protocol.Position{Stream: "meeting/m1"},
+			protocol.Position{Stream: "item/m1/open"},
+		).readAllPendingBytes(),
+	)
 	return out
 }
 
@@ -120,8 +152,20 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 	secretary.fillShelf(meeting.SharedShelfID, meeting.ForLibrary, "library")
 	secretary.runCommand(meeting.SharedShelfID, meeting.RemoveDocument{Item: "folder", Document: "file"})
 	hash := secretary.upload("nham.pdf", content).Hash
-	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "wrong", Title: "Nhầm", Hash: hash, Name: "nham.pdf"})
-	secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{Item: "folder", Document: "copy", Title: "Nhầm", Hash: hash, Name: "nham.pdf"})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "open",
+		Document: "wrong",
+		Title:    "Nhầm",
+		Hash:     hash,
+		Name:     "nham.pdf",
+	})
+	secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{
+		Item:     "folder",
+		Document: "copy",
+		Title:    "Nhầm",
+		Hash:     hash,
+		Name:     "nham.pdf",
+	})
 	addTaskWithFile(t, r, content)
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.EndSitting{}, meeting.Close{}} {
@@ -130,7 +174,12 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 	secretary.extractText("open", hash, 2)
 	secretary.extractText("open", keptHash, 1)
 	before := sourcesWithMarker(secretary.everythingServed(t, hash, keptHash))
-	for _, source := range []string{"data", "archive", "/v1/meetings/m1/search?q=" + erasedMarker[:8], "/v1/tasks/t/documents/" + hash + "/pages/1/text"} {
+	for _, source := range []string{
+		"data",
+		"archive",
+		"/v1/meetings/m1/search?q=" + erasedMarker[:8],
+		"/v1/tasks/t/documents/" + hash + "/pages/1/text",
+	} {
 		if !slices.Contains(before, source) {
 			t.Fatalf("before the erasure, %s lacks the marker; it is in %q", source, before)
 		}
@@ -139,7 +188,13 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 		t.Fatalf("before the erasure, the marker must be in the file and in the database: %q", found)
 	}
 
-	secretary.expectError("PUT", "/v1/erasures/"+hash, protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 2}, http.StatusUnprocessableEntity, protocol.CodeUsedElsewhere)
+	secretary.expectError(
+		"PUT",
+		"/v1/erasures/"+hash,
+		protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 2},
+		http.StatusUnprocessableEntity,
+		protocol.CodeUsedElsewhere,
+	)
 	secretary.erase(hash, 3)
 	secretary.erase(hash, 3)
 	if e := secretary.onlyErasure(r); e.State != protocol.ErasureErased || e.Name == "" {
@@ -154,11 +209,17 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 		served := d.everythingServed(t, hash, keptHash)
 		records, err := r.Services().AuditLog.Find(t.Context(), audit.Query{Limit: 1000})
 		served["audit log"] = fmt.Sprint(records, err)
-		found := slices.Concat(sourcesWithMarker(served), filesWithText(t, r.Dir(), erasedMarkerEnd), filesWithText(t, filepath.Join(r.Dir(), "pages"), hash))
+		found := slices.Concat(
+			sourcesWithMarker(served),
+			filesWithText(t, r.Dir(), erasedMarkerEnd),
+			filesWithText(t, filepath.Join(r.Dir(), "pages"), hash),
+		)
 		if len(found) > 0 {
 			t.Errorf("%s, the marker is in %q", when, found)
 		}
-		if !strings.Contains(served["streams"], `"erased_files":{"`+hash) || !strings.Contains(served["audit log"], "Tải nhầm") || len(d.search("report", "").Hits) == 0 {
+		if !strings.Contains(served["streams"], `"erased_files":{"`+hash) ||
+			!strings.Contains(served["audit log"], "Tải nhầm") ||
+			len(d.search("report", "").Hits) == 0 {
 			t.Errorf("%s, the erasure is not in the logs, or another file is not found", when)
 		}
 		d.expectError("GET", "/v1/meetings/m1/items/open/documents/"+hash+"/pages/1?width=200", nil, http.StatusGone, "document_erased")
@@ -176,7 +237,13 @@ func TestErasureIsFinishedAfterACrash(t *testing.T) { // [H62] [H63]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.upload("nham.pdf", servertest.PDF(erasedMarker, 1)).Hash
-	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "wrong", Title: "Nhầm", Hash: hash, Name: "nham.pdf"})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "open",
+		Document: "wrong",
+		Title:    "Nhầm",
+		Hash:     hash,
+		Name:     "nham.pdf",
+	})
 	secretary.extractText("open", hash, 1)
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "wrong"})
 	chair := newSignedInDevice(t, r, servertest.Chair)
@@ -193,7 +260,8 @@ func TestErasureIsFinishedAfterACrash(t *testing.T) { // [H62] [H63]
 		t.Errorf("during a sitting, the file must be deleted and the scrub must wait: %+v", e)
 	}
 	chair.runCommand(testMeetingID, meeting.EndSitting{})
-	if e, found := secretary.onlyErasure(r), filesWithText(t, r.Dir(), erasedMarkerEnd); e.State != protocol.ErasureErased || len(found) > 0 {
+	if e, found := secretary.onlyErasure(r), filesWithText(t, r.Dir(), erasedMarkerEnd); e.State != protocol.ErasureErased ||
+		len(found) > 0 {
 		t.Errorf("after the sitting: %+v; the marker is in %q", e, found)
 	}
 }
@@ -248,9 +316,19 @@ func TestOnlyManagedFilesCanBeErased(t *testing.T) { // [H60] [H61]
 	request := protocol.EraseFileRequest{Reason: "Thử", Places: 9}
 	f.secretary.runCommand(meeting.SharedShelfID, createShelfCommand(meeting.ForLibrary))
 	f.secretary.runCommand(meeting.SharedShelfID, meeting.AddItem{ID: "folder", Details: meeting.ItemDetails{Title: "Thư mục"}})
-	f.secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{Item: "folder", Document: "d", Title: "Biên bản", Hash: scan, Name: "bien-ban.pdf"})
+	f.secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{
+		Item:     "folder",
+		Document: "d",
+		Title:    "Biên bản",
+		Hash:     scan,
+		Name:     "bien-ban.pdf",
+	})
 	f.secretary.expectError("PUT", "/v1/erasures/"+scan, request, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
-	private := newSignedInDevice(t, r, servertest.Delegate).fillShelf(meeting.PrivateShelfID(servertest.Delegate), meeting.ForPrivateLibrary, "private")
+	private := newSignedInDevice(t, r, servertest.Delegate).fillShelf(
+		meeting.PrivateShelfID(servertest.Delegate),
+		meeting.ForPrivateLibrary,
+		"private",
+	)
 	addTaskWithFile(t, r, servertest.PDF("progress", 1))
 
 	names := func(d *testDevice, query string) (out []string) {
@@ -282,8 +360,12 @@ func TestErasureListsTheBackupsThatHoldTheFile(t *testing.T) { // [H63]
 	attached := r.Now()
 	r.AdvanceClock(time.Hour)
 	r.Services().Erasure.ListBackups = func([]string) ([]backup.Contents, error) {
-		return []backup.Contents{{Name: "after", Created: attached.Add(2 * time.Hour)}, {Name: "text", Created: attached.Add(time.Minute)},
-			{Name: "upload", Created: attached.Add(-time.Hour), Has: map[string]bool{hash: true}}, {Name: "before", Created: attached.Add(-2 * time.Hour)}}, nil
+		return []backup.Contents{
+			{Name: "after", Created: attached.Add(2 * time.Hour)},
+			{Name: "text", Created: attached.Add(time.Minute)},
+			{Name: "upload", Created: attached.Add(-time.Hour), Has: map[string]bool{hash: true}},
+			{Name: "before", Created: attached.Add(-2 * time.Hour)},
+		}, nil
 	}
 	secretary.erase(hash, 1)
 	if got := secretary.onlyErasure(r).Backups; len(got) != 2 || got[0].Name != "text" || got[1].Name != "upload" {
@@ -342,7 +424,11 @@ func TestPersonalDataOfFormerStaffExpires(t *testing.T) {
 	private := delegate.fillShelf(shelf, meeting.ForPrivateLibrary, "private")
 	delegate.runCommand(shelf, meeting.AttachDocument{Item: "folder", Document: "copy", Title: "Bản sao", Hash: shared, Name: "a.pdf"})
 	for person, id := range map[string]string{servertest.Delegate: erasedMarker, servertest.Chair: "note-of-the-chair"} {
-		newSignedInDevice(t, r, person).connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", privateStrokeCommand(t, "open", "d1", id, 1))
+		newSignedInDevice(t, r, person).connect().sendCommand(
+			protocol.PrivateStream(testMeetingID),
+			"n1",
+			privateStrokeCommand(t, "open", "d1", id, 1),
+		)
 	}
 	secretary.expectStatus("DELETE", "/v1/people/"+servertest.Delegate, nil, http.StatusNoContent)
 	retention := security.Level2.Policy().PersonalDataRetention

@@ -30,7 +30,13 @@ func TestOnlyThoseWhoPrepareMeetingsExportOriginals(t *testing.T) { // [X6] [H18
 	r.Start()
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.upload("du-thao.docx", []byte("deleted text")).Hash
-	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d3", Title: "Dự thảo", Hash: hash, Name: "du-thao.docx"})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "open",
+		Document: "d3",
+		Title:    "Dự thảo",
+		Hash:     hash,
+		Name:     "du-thao.docx",
+	})
 	wantTexts(t, secretary.exportData(t), "02_du-thao_v1.pdf", "02_du-thao_v1.docx:deleted text")
 	wantTexts(t, newSignedInDevice(t, r, servertest.Delegate).exportData(t), "02_du-thao_v1.pdf", "!deleted text")
 }
@@ -40,7 +46,13 @@ func TestExportWithholdsWhatHappenedWhileAnItemWasRestricted(t *testing.T) { // 
 	audience := []meeting.PersonID{servertest.Chair, servertest.Secretary, "voter-00"}
 	h.secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: audience})
 	hash := h.secretary.upload("a.pdf", servertest.PDF("list", 1)).Hash
-	h.secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d3", Title: "Kỷ luật ông X", Hash: hash, Name: "a.pdf"})
+	h.secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "open",
+		Document: "d3",
+		Title:    "Kỷ luật ông X",
+		Hash:     hash,
+		Name:     "a.pdf",
+	})
 	h.secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
 	h.openVote("v1", poll.Secret)
 	h.castBallot(ballotWithMarks(h.obtainSignedBallot(h.members[0], "v1", h.votePublicKey("v1"), 1), 0), false)
@@ -57,7 +69,11 @@ func TestExportHasBookmarksWithoutOtherNotes(t *testing.T) { // [X6]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
-	delegate.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", meeting.BookmarkPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: 3}, On: true})
+	delegate.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", meeting.BookmarkPage{
+		Item:    "open",
+		PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: 3},
+		On:      true,
+	})
 	wantTexts(t, delegate.exportData(t), "_m1/my-notes.json:")
 }
 
@@ -70,7 +86,9 @@ func TestExportOfWrittenOpinionsHasTheReadableAnswerFiles(t *testing.T) { // [X6
 	for _, cmd := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
 		meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}},
+		},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}},
 		meeting.SubmitConsultation{},
 	} {
@@ -79,7 +97,11 @@ func TestExportOfWrittenOpinionsHasTheReadableAnswerFiles(t *testing.T) { // [X6
 	chair.runCommand(id, meeting.SendConsultation{Submission: 1})
 	answer := func(d *testDevice, text string, late bool) {
 		file := secretariat.AnswerFile{Name: "y-kien.pdf", File: official.File{Hash: d.upload("y-kien.pdf", servertest.PDF(text, 1)).Hash}}
-		d.runCommand(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}, Remark: "remark " + text}}, File: file, Late: late})
+		d.runCommand(id, meeting.AnswerConsultation{
+			Ballots: []poll.Ballot{{Marks: []int{0}, Remark: "remark " + text}},
+			File:    file,
+			Late:    late,
+		})
 	}
 	answer(delegate, "counted-answer", false)
 	wantTexts(t, secretary.exportData(t), "opinions/", "answers/delegate_y-kien.pdf:%PDF-test 1 counted-answer")
@@ -109,16 +131,37 @@ func TestExportOfTheLibraryRespectsFolders(t *testing.T) { // [X6]
 		hash := d.upload("a.pdf", servertest.PDF("file-"+string(folder.ID), 1)).Hash
 		d.runCommand(shelf, meeting.AttachDocument{Item: folder.ID, Document: "d", Title: "Văn bản", Hash: hash, Name: "a.pdf"})
 	}
-	admin.runCommand(meeting.SharedShelfID, meeting.Create{Description: meeting.Description{Title: "Thư viện", Purpose: meeting.ForLibrary}})
+	admin.runCommand(meeting.SharedShelfID, meeting.Create{
+		Description: meeting.Description{Title: "Thư viện", Purpose: meeting.ForLibrary},
+	})
 	fill(admin, meeting.SharedShelfID, meeting.AddItem{ID: "laws"})
 	fill(admin, meeting.SharedShelfID, meeting.AddItem{ID: "staff", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary}})
 	fill(admin, meeting.SharedShelfID, meeting.AddItem{ID: "closed-later"})
-	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{ID: "closed-later", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary}})
+	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{
+		ID:         "closed-later",
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Secretary},
+	})
 	private := meeting.PrivateShelfID(servertest.Delegate)
 	delegate.runCommand(private, meeting.Create{Description: meeting.Description{Title: "Tủ riêng", Purpose: meeting.ForPrivateLibrary}})
 	fill(delegate, private, meeting.AddItem{ID: "mine"})
 
 	wantTexts(t, admin.exportData(t), "file-laws", "file-staff", "file-closed-later", "!title-mine", "!file-mine")
-	wantTexts(t, delegate.exportData(t), "file-laws", "file-mine", "!title-staff", "!file-staff", "!title-closed-later", "!file-closed-later")
-	admin.expectError("POST", "/v1/exports", protocol.ExportRequest{Kind: protocol.ExportData, Meeting: private}, 404, protocol.CodeNotFound)
+	wantTexts(
+		t,
+		delegate.exportData(t),
+		"file-laws",
+		"file-mine",
+		"!title-staff",
+		"!file-staff",
+		"!title-closed-later",
+		"!file-closed-later",
+	)
+	admin.expectError(
+		"POST",
+		"/v1/exports",
+		protocol.ExportRequest{Kind: protocol.ExportData, Meeting: private},
+		404,
+		protocol.CodeNotFound,
+	)
 }

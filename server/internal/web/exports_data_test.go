@@ -116,9 +116,21 @@ func TestDataExportHasOnlyWhatThePersonMayRead(t *testing.T) { // [X6] [X7]
 	r := servertest.New(t)
 	h := newVotedFixture(t, r)
 	member := h.members[0]
-	h.secretary.runCommand(testMeetingID, meeting.AddItem{ID: "late", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kỷ luật"}})
-	h.secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "late", Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
-	newSignedInDevice(t, r, servertest.Delegate).runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.Absent, Reason: "Đi khám bệnh"})
+	h.secretary.runCommand(testMeetingID, meeting.AddItem{
+		ID:      "late",
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: "Kỷ luật"},
+	})
+	h.secretary.runCommand(testMeetingID, meeting.SetAudience{
+		ID:         "late",
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
+	})
+	newSignedInDevice(t, r, servertest.Delegate).runCommand(testMeetingID, meeting.GiveRSVP{
+		Person: servertest.Delegate,
+		Reply:  meeting.Absent,
+		Reason: "Đi khám bệnh",
+	})
 	member.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", privateStrokeCommand(t, "open", "d1", "of-member", 1))
 	h.chair.runCommand(testMeetingID, privateStrokeCommand(t, "open", "d1", "on-shared-layer", 1))
 	h.openVote("v2", poll.NamesShownAfterResult)
@@ -129,10 +141,17 @@ func TestDataExportHasOnlyWhatThePersonMayRead(t *testing.T) { // [X6] [X7]
 	member.runCommand(shelf, meeting.Create{Description: meeting.Description{Title: "Tủ riêng", Purpose: meeting.ForPrivateLibrary}})
 
 	for d, texts := range map[*testDevice][]string{
-		h.secretary: {"Nhân sự", "personnel", "Kỷ luật", "Đi khám bệnh", "Dự kiến", "on-shared-layer", `"data":{"title":"Phiên họp`, "!of-member", "!Tủ riêng",
-			"meetings/phien-hop-thuong-ky_m1/documents/01_bao-cao/01_bao-cao_v1.pdf:%PDF-test 20 report", "ballots/open.v1.json"},
-		member: {"report", "of-member", "on-shared-layer", "vote.announced", "ballots/open.v1.json", "!Nhân sự", "!nhan-su", "!personnel", "!Kỷ luật", "!ky-luat",
-			"!Đi khám bệnh", "!Dự kiến", `!"data":{"title":"Phiên họp`, "library/tu-rieng_"},
+		h.secretary: {
+			"Nhân sự", "personnel", "Kỷ luật", "Đi khám bệnh", "Dự kiến", "on-shared-layer",
+			`"data":{"title":"Phiên họp`, "!of-member", "!Tủ riêng",
+			"meetings/phien-hop-thuong-ky_m1/documents/01_bao-cao/01_bao-cao_v1.pdf:%PDF-test 20 report",
+			"ballots/open.v1.json",
+		},
+		member: {
+			"report", "of-member", "on-shared-layer", "vote.announced", "ballots/open.v1.json", "!Nhân sự", "!nhan-su",
+			"!personnel", "!Kỷ luật", "!ky-luat",
+			"!Đi khám bệnh", "!Dự kiến", `!"data":{"title":"Phiên họp`, "library/tu-rieng_",
+		},
 		newSignedInDevice(t, r, servertest.Guest): {"room.json", "!%PDF", "!on-shared-layer", "!open.v1", "!Kỷ luật"},
 	} {
 		data, _ := d.export(dataRequest)
@@ -209,7 +228,8 @@ func TestDamagedFileIsOmittedFromADataExportButStopsAnArchive(t *testing.T) { //
 	if report := verifyExport(t, data); len(status.Warnings) != 1 || len(report.Problems) > 0 || len(report.Unchecked) != 1 {
 		t.Errorf("got %+v and %+v", status, report)
 	}
-	if _, status, err := f.secretary.tryDownload(f.secretary.createExport(archiveRequest)); err == nil || status.Code != "document_damaged" {
+	if _, status, err := f.secretary.tryDownload(f.secretary.createExport(archiveRequest)); err == nil ||
+		status.Code != "document_damaged" {
 		t.Errorf("got %+v, %v", status, err)
 	}
 }

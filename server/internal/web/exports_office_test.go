@@ -24,10 +24,23 @@ func fillWithMarkers(t *testing.T, r *servertest.Room, h *voteFixture) {
 	insiders := []meeting.PersonID{servertest.Chair, servertest.Secretary}
 	attach := func(d *testDevice, id string, item meeting.ItemID, text string, handling meeting.Handling) {
 		hash := d.upload("a.pdf", servertest.PDF(text, 1)).Hash
-		d.runCommand(id, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(hash[:8]), Title: "Văn bản", Hash: hash, Name: "a.pdf", Handling: handling})
+		d.runCommand(id, meeting.AttachDocument{
+			Item:     item,
+			Document: meeting.DocumentID(hash[:8]),
+			Title:    "Văn bản",
+			Hash:     hash,
+			Name:     "a.pdf",
+			Handling: handling,
+		})
 	}
 	addItem := func(d *testDevice, id string, item meeting.ItemID, title string, audience []meeting.PersonID) {
-		d.runCommand(id, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: title}, Restricted: audience != nil, Audience: audience})
+		d.runCommand(id, meeting.AddItem{
+			ID:         item,
+			Type:       meeting.ItemReport,
+			Details:    meeting.ItemDetails{Title: title},
+			Restricted: audience != nil,
+			Audience:   audience,
+		})
 		attach(d, id, item, "file-"+title, meeting.Handling{})
 	}
 	addItem(s, testMeetingID, "later", "LEAK-restricted-later", nil)
@@ -48,7 +61,9 @@ func fillWithMarkers(t *testing.T, r *servertest.Room, h *voteFixture) {
 
 	s.runCommand("draft", meeting.Create{Description: meeting.Description{Title: "LEAK-draft"}})
 	s.runCommand("staff", meeting.Create{Description: meeting.Description{Title: "LEAK-only-restricted-items"}})
-	s.runCommand("staff", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+	s.runCommand("staff", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
+	})
 	addItem(s, "staff", "i", "LEAK-staff", insiders)
 	s.runCommand("staff", meeting.Publish{})
 	s.runCommand(meeting.SharedShelfID, meeting.Create{Description: meeting.Description{Title: "Thư viện", Purpose: meeting.ForLibrary}})
@@ -63,14 +78,41 @@ func TestOfficeExportHasAllUnrestrictedContentAndNothingElse(t *testing.T) { // 
 	r := servertest.New(t)
 	h := newVotedFixture(t, r)
 	fillWithMarkers(t, r, h)
-	wantTexts(t, h.secretary.exportData(t), "LEAK-restricted-later", "LEAK-secretariat", "LEAK-absence", "LEAK-notes", "LEAK-restricted-task",
-		"LEAK-own-task", "LEAK-draft", "LEAK-only-restricted-items", "LEAK-folder", "LEAK-mine")
+	wantTexts(
+		t,
+		h.secretary.exportData(t),
+		"LEAK-restricted-later",
+		"LEAK-secretariat",
+		"LEAK-absence",
+		"LEAK-notes",
+		"LEAK-restricted-task",
+		"LEAK-own-task",
+		"LEAK-draft",
+		"LEAK-only-restricted-items",
+		"LEAK-folder",
+		"LEAK-mine",
+	)
 
 	// One exporter takes part in nothing, and the other may read everything.
 	for _, d := range []*testDevice{addPersonWithRole(t, r, roster.Secretary), h.secretary} {
 		data, _ := d.export(officeRequest)
-		wantTexts(t, unzip(t, data).text(), "01_bao-cao_v1.pdf:%PDF-test 20 report", "ballots/open.v1.json", "open-task", "file-laws", "room.json",
-			"!LEAK", "!leak-", "!Nhân sự", "!nhan-su", "!personnel", "!sealed/", "!"+meeting.BallotSealed{}.Kind(), "!(office)")
+		wantTexts(
+			t,
+			unzip(t, data).text(),
+			"01_bao-cao_v1.pdf:%PDF-test 20 report",
+			"ballots/open.v1.json",
+			"open-task",
+			"file-laws",
+			"room.json",
+			"!LEAK",
+			"!leak-",
+			"!Nhân sự",
+			"!nhan-su",
+			"!personnel",
+			"!sealed/",
+			"!"+meeting.BallotSealed{}.Kind(),
+			"!(office)",
+		)
 		if report := verifyExport(t, data); len(report.Problems) > 0 {
 			t.Errorf("the export does not verify: %q", report.Problems)
 		}

@@ -31,8 +31,19 @@ func TestExportPathsFitWindows(t *testing.T) { // [X5] [X6]
 	for _, id := range []string{id + "1", id + "2"} { // their folders differ only in the last character
 		secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: title, Starts: sampleNewMeeting().StartsAt}})
 		secretary.runCommand(id, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: title}})
-		secretary.runCommand(id, meeting.AttachDocument{Item: item, Document: "d", Title: title, Name: "a.pdf", Hash: secretary.upload("a.pdf", servertest.PDF("first", 1)).Hash})
-		secretary.runCommand(id, meeting.ReplaceDocument{Item: item, Document: "d", Name: "a.pdf", Hash: secretary.upload("a.pdf", servertest.PDF("second", 1)).Hash})
+		secretary.runCommand(id, meeting.AttachDocument{
+			Item:     item,
+			Document: "d",
+			Title:    title,
+			Name:     "a.pdf",
+			Hash:     secretary.upload("a.pdf", servertest.PDF("first", 1)).Hash,
+		})
+		secretary.runCommand(id, meeting.ReplaceDocument{
+			Item:     item,
+			Document: "d",
+			Name:     "a.pdf",
+			Hash:     secretary.upload("a.pdf", servertest.PDF("second", 1)).Hash,
+		})
 	}
 	for meetingID, wantLogs := range map[string]int{"": 2, id + "1": 1} {
 		data, status := secretary.export(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: meetingID})
@@ -41,7 +52,13 @@ func TestExportPathsFitWindows(t *testing.T) { // [X5] [X6]
 		if report := verifyExport(t, data); len(report.Problems) > 0 || report.Logs != wantLogs || path.Ext(status.Name) != ".zip" {
 			t.Errorf("%s: %+v", status.Name, report)
 		}
-		wantTexts(t, files.find(t, "_v2.pdf"), "meetings/2040-11-23_bao-cao-tinh-hinh-thuc-hien", "/documents/01_bao-cao-tinh-hinh", "/01_bao-cao-tinh-hinh")
+		wantTexts(
+			t,
+			files.find(t, "_v2.pdf"),
+			"meetings/2040-11-23_bao-cao-tinh-hinh-thuc-hien",
+			"/documents/01_bao-cao-tinh-hinh",
+			"/01_bao-cao-tinh-hinh",
+		)
 	}
 
 	longest := archiveRequest

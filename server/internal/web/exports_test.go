@@ -24,7 +24,11 @@ import (
 
 var (
 	packRequest    = protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: testMeetingID}
-	archiveRequest = protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: testMeetingID, Dossier: protocol.Dossier{Office: "H26.12", Number: "07.VP", Retention: 1}}
+	archiveRequest = protocol.ExportRequest{
+		Kind:    protocol.ExportArchive,
+		Meeting: testMeetingID,
+		Dossier: protocol.Dossier{Office: "H26.12", Number: "07.VP", Retention: 1},
+	}
 )
 
 // createExport returns the path of a new export.
@@ -53,7 +57,11 @@ func (d *testDevice) tryDownload(path string) (data []byte, status protocol.Expo
 func (d *testDevice) export(request protocol.ExportRequest) ([]byte, protocol.ExportStatus) {
 	d.t.Helper()
 	data, status, err := d.tryDownload(d.createExport(request))
-	if err != nil || status.State != protocol.ExportDone || status.Percent != 100 || status.Bytes != int64(len(data)) || status.SHA256 != fmt.Sprintf("%x", sha256.Sum256(data)) {
+	if err != nil ||
+		status.State != protocol.ExportDone ||
+		status.Percent != 100 ||
+		status.Bytes != int64(len(data)) ||
+		status.SHA256 != fmt.Sprintf("%x", sha256.Sum256(data)) {
 		d.t.Fatalf("export of %d bytes: %+v, %v", len(data), status, err)
 	}
 	return data, status
@@ -93,7 +101,13 @@ func TestPackHasOnlyWhatWasAskedForAndMayBeRead(t *testing.T) { // [X3] [X4]
 	h := newVoteFixture(t, r, 2)
 	h.openVote("v1", poll.Secret)
 	broken := h.secretary.upload("x.pdf", servertest.PDF(servertest.TitlePrefixCannotJoin, 1)).Hash
-	h.secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d3", Title: "Phụ lục", Hash: broken, Name: "x.pdf"})
+	h.secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "open",
+		Document: "d3",
+		Title:    "Phụ lục",
+		Hash:     broken,
+		Name:     "x.pdf",
+	})
 	h.chair.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", privateStrokeCommand(t, "open", "d1", "mine", 1))
 	everything := protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: testMeetingID, Notes: true, Forms: true, Restricted: true}
 	pack, status := h.chair.export(everything)
@@ -109,13 +123,34 @@ func TestPackHasOnlyWhatWasAskedForAndMayBeRead(t *testing.T) { // [X3] [X4]
 		return runProgram(t, "pdftotext", "-layout", saveExport(t, data), "-")
 	}
 	runProgram(t, "qpdf", "--check", saveExport(t, pack))
-	wantTexts(t, text(h.chair, everything), "TÀI LIỆU HỌP", "Tài liệu 1-1: Báo cáo (20 trang)", "trang 20/20", "Phụ lục (không đưa được", "2. Nhân sự", "HẠN CHẾ", "personnel",
-		"mật mine", "DANH SÁCH ĐIỂM DANH", "Ủy viên 1", "Có 3 người được biểu quyết", "Thông qua phương án nhân sự?", "Phiếu kín")
+	wantTexts(
+		t,
+		text(h.chair, everything),
+		"TÀI LIỆU HỌP",
+		"Tài liệu 1-1: Báo cáo (20 trang)",
+		"trang 20/20",
+		"Phụ lục (không đưa được",
+		"2. Nhân sự",
+		"HẠN CHẾ",
+		"personnel",
+		"mật mine",
+		"DANH SÁCH ĐIỂM DANH",
+		"Ủy viên 1",
+		"Có 3 người được biểu quyết",
+		"Thông qua phương án nhân sự?",
+		"Phiếu kín",
+	)
 	wantTexts(t, text(h.chair, packRequest), "report", "2. Nội dung hạn chế", "!Nhân sự", "!personnel", "!bí mật", "!ĐIỂM DANH")
 	everything.Forms = false
 	wantTexts(t, text(h.members[0], everything), "report", "!Nhân sự", "!personnel", "!bí mật")
 	wantTexts(t, text(newSignedInDevice(t, r, servertest.Guest), everything), "1. Báo cáo", "!report", "!Tài liệu 1-1")
-	wantTexts(t, text(h.secretary, protocol.ExportRequest{Kind: protocol.ExportForms, Meeting: testMeetingID}), "PHIẾU BIỂU QUYẾT SỐ 2", "Tán thành", "!report")
+	wantTexts(
+		t,
+		text(h.secretary, protocol.ExportRequest{Kind: protocol.ExportForms, Meeting: testMeetingID}),
+		"PHIẾU BIỂU QUYẾT SỐ 2",
+		"Tán thành",
+		"!report",
+	)
 }
 
 func TestExportRequestsAreChecked(t *testing.T) { // [X1] [X2]
@@ -126,7 +161,13 @@ func TestExportRequestsAreChecked(t *testing.T) { // [X1] [X2]
 	secretary.expectError("POST", "/v1/exports", protocol.ExportRequest{Kind: protocol.ExportPack}, 404, protocol.CodeNotFound)
 	secretary.expectError("POST", "/v1/exports", archiveRequest, 409, string(meeting.BadState))
 	delegate.expectError("POST", "/v1/exports", archiveRequest, 403, protocol.CodeNotAllowed)
-	delegate.expectError("POST", "/v1/exports", protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: testMeetingID, Forms: true}, 403, protocol.CodeNotAllowed)
+	delegate.expectError(
+		"POST",
+		"/v1/exports",
+		protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: testMeetingID, Forms: true},
+		403,
+		protocol.CodeNotAllowed,
+	)
 
 	path := delegate.createExport(packRequest)
 	secretary.expectError("GET", path, nil, 404, protocol.CodeNotFound)
@@ -157,7 +198,10 @@ func TestFullDiskEndsAPackAndLeavesNothing(t *testing.T) { // [X2]
 	}
 	path := secretary.createExport(protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: testMeetingID, Notes: true, Restricted: true})
 	data, status, err := secretary.tryDownload(path)
-	if err == nil || !bytes.HasPrefix(data, []byte("%PDF")) || status.State != protocol.ExportFailed || status.Code != protocol.CodeStorageFull {
+	if err == nil ||
+		!bytes.HasPrefix(data, []byte("%PDF")) ||
+		status.State != protocol.ExportFailed ||
+		status.Code != protocol.CodeStorageFull {
 		t.Errorf("got %d bytes, %+v, %v", len(data), status, err)
 	}
 	if left, _ := os.ReadDir(temporary); len(left) > 0 {
@@ -187,12 +231,30 @@ func issuedArchive(t *testing.T) (data []byte, status protocol.ExportStatus, sca
 
 func TestArchivePackage(t *testing.T) { // [X5]
 	data, status, scanHash := issuedArchive(t)
-	if !regexp.MustCompile(`^SIP_H26\.12\.\d{4}\.07\.VP\.zip$`).MatchString(status.Name) || len(status.Warnings) != 1 || status.Warnings[0] != (protocol.ExportWarning{Code: protocol.WarningNotPDFA, What: "Báo cáo"}) {
+	if !regexp.MustCompile(`^SIP_H26\.12\.\d{4}\.07\.VP\.zip$`).MatchString(status.Name) ||
+		len(status.Warnings) != 1 ||
+		status.Warnings[0] != (protocol.ExportWarning{Code: protocol.WarningNotPDFA, What: "Báo cáo"}) {
 		t.Errorf("got %+v", status)
 	}
 	files := unzip(t, data)
-	wantTexts(t, files.text(), `CHECKSUM="`+strings.ToUpper(scanHash), "<totalDoc>4</totalDoc>", "<confidenceLevel>03<", "<typeName>20<", "<codeNumber>01<", "<typeName>14<",
-		".07.VP.0000004</docCode>", "<format>PDF/A<", "+07:00", `csip:OAISPACKAGETYPE="SIP"`, "%PDF-test 20 report", "!personnel", "!Nhân sự", "!<mode>02")
+	wantTexts(
+		t,
+		files.text(),
+		`CHECKSUM="`+strings.ToUpper(scanHash),
+		"<totalDoc>4</totalDoc>",
+		"<confidenceLevel>03<",
+		"<typeName>20<",
+		"<codeNumber>01<",
+		"<typeName>14<",
+		".07.VP.0000004</docCode>",
+		"<format>PDF/A<",
+		"+07:00",
+		`csip:OAISPACKAGETYPE="SIP"`,
+		"%PDF-test 20 report",
+		"!personnel",
+		"!Nhân sự",
+		"!<mode>02",
+	)
 	if report := verifyExport(t, data); len(report.Problems) > 0 || report.Files != 12 {
 		t.Errorf("got %+v", report)
 	}

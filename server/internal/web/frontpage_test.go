@@ -116,7 +116,12 @@ func TestCookieOfAnotherPersonIsIgnored(t *testing.T) {
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	cookie := "__Host-phonghop=" + d.token
 	d.token = ""
-	for person, want := range map[string]int{servertest.Delegate: http.StatusOK, "": http.StatusOK, servertest.Chair: http.StatusUnauthorized, "nobody": http.StatusUnauthorized} {
+	for person, want := range map[string]int{
+		servertest.Delegate: http.StatusOK,
+		"":                  http.StatusOK,
+		servertest.Chair:    http.StatusUnauthorized,
+		"nobody":            http.StatusUnauthorized,
+	} {
 		header := map[string]string{"Cookie": cookie}
 		if person != "" {
 			header["X-Phonghop-Person"] = person
@@ -137,11 +142,18 @@ func TestSharedDeviceGetsSessionCookie(t *testing.T) {
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	d.token = ""
 	for _, shared := range []bool{false, true} {
-		body, err := json.Marshal(protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "device-9", Shared: shared}})
+		body, err := json.Marshal(protocol.SignInRequest{
+			Person: servertest.Delegate,
+			PIN:    servertest.PIN,
+			Device: protocol.Device{ID: "device-9", Shared: shared},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
-		resp := d.do("POST", "/v1/sessions", bytes.NewReader(body), map[string]string{"X-Phonghop-Cookie": "1", "Content-Type": "application/json"})
+		resp := d.do("POST", "/v1/sessions", bytes.NewReader(body), map[string]string{
+			"X-Phonghop-Cookie": "1",
+			"Content-Type":      "application/json",
+		})
 		_ = resp.Body.Close()
 		all := resp.Cookies()
 		if len(all) != 1 || !all[0].HttpOnly || !all[0].Secure || all[0].Expires.IsZero() != shared {

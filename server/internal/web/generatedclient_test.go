@@ -36,8 +36,14 @@ func TestGeneratedClient(t *testing.T) {
 	} {
 		cmd := exec.CommandContext(t.Context(), "go", args...)
 		cmd.Dir = dir
-		cmd.Env = append(cmd.Environ(), "GOFLAGS=-trimpath", "GOWORK=off", "SERVER_URL="+r.URL, "API_KEY="+s.token, "MEETING="+testMeetingID,
-			"PDF="+string(servertest.PDF("first", 2)))
+		cmd.Env = append(cmd.Environ(),
+			"GOFLAGS=-trimpath",
+			"GOWORK=off",
+			"SERVER_URL="+r.URL,
+			"API_KEY="+s.token,
+			"MEETING="+testMeetingID,
+			"PDF="+string(servertest.PDF("first", 2)),
+		)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("go %v: %v\n%s", args, err, out)
 		}

@@ -24,11 +24,31 @@ func TestHealthReport(t *testing.T) {
 	}{
 		{name: "a program on the machine", from: "127.0.0.1:5000", status: http.StatusOK, language: "vi"},
 		{name: "by IPv6", from: "[::1]:5000", query: "?lang=en", status: http.StatusOK, language: "en"},
-		{name: "proxied request", from: "127.0.0.1:5000", header: [2]string{"X-Forwarded-For", "192.0.2.9"}, status: http.StatusUnauthorized},
+		{
+			name:   "proxied request",
+			from:   "127.0.0.1:5000",
+			header: [2]string{"X-Forwarded-For", "192.0.2.9"},
+			status: http.StatusUnauthorized,
+		},
 		{name: "a delegate at the machine", from: "127.0.0.1:5000", token: r.SignIn(servertest.Delegate), status: http.StatusForbidden},
 		{name: "anonymous remote client", from: "192.0.2.9:5000", status: http.StatusUnauthorized},
-		{name: "a secretary", from: "192.0.2.9:5000", token: admin, header: [2]string{"Accept-Language", "en-GB,en;q=0.9"}, status: http.StatusOK, language: "en"},
-		{name: "lang parameter overrides the header", from: "192.0.2.9:5000", token: admin, query: "?lang=vi", header: [2]string{"Accept-Language", "en"}, status: http.StatusOK, language: "vi"},
+		{
+			name:     "a secretary",
+			from:     "192.0.2.9:5000",
+			token:    admin,
+			header:   [2]string{"Accept-Language", "en-GB,en;q=0.9"},
+			status:   http.StatusOK,
+			language: "en",
+		},
+		{
+			name:     "lang parameter overrides the header",
+			from:     "192.0.2.9:5000",
+			token:    admin,
+			query:    "?lang=vi",
+			header:   [2]string{"Accept-Language", "en"},
+			status:   http.StatusOK,
+			language: "vi",
+		},
 		{name: "unsupported language", from: "192.0.2.9:5000", token: admin, query: "?lang=fr", status: http.StatusOK, language: "vi"},
 	} {
 		req := httptest.NewRequest(http.MethodGet, "https://localhost/v1/health-report"+test.query, nil)

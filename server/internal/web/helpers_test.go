@@ -40,7 +40,12 @@ func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *testDev
 		return d
 	}
 	var s protocol.Session
-	status := d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d-" + person}}, &s)
+	status := d.callJSON(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d-" + person}},
+		&s,
+	)
 	if status != http.StatusCreated || s.Token == "" || string(s.Person.ID) != person {
 		t.Fatalf("sign in %s: %d %+v", person, status, s)
 	}
@@ -152,7 +157,12 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 	t.Helper()
 	s := newSignedInDevice(t, r, servertest.Secretary)
 	s.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Hội trường"}})
-	for person, f := range map[string]meeting.Role{servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest, servertest.Screen: meeting.Projector} {
+	for person, f := range map[string]meeting.Role{
+		servertest.Chair:    meeting.Chair,
+		servertest.Delegate: "",
+		servertest.Guest:    meeting.Guest,
+		servertest.Screen:   meeting.Projector,
+	} {
 		p := meeting.Participant{Person: meeting.PersonID(person)}
 		if f != "" {
 			p.Roles = []meeting.Role{f}
@@ -160,12 +170,29 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 		s.runCommand(testMeetingID, meeting.SetParticipant{Participant: p})
 	}
 	s.runCommand(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	s.runCommand(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Nhân sự"},
-		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
+	s.runCommand(testMeetingID, meeting.AddItem{
+		ID:         "closed",
+		Type:       meeting.ItemDecide,
+		Details:    meeting.ItemDetails{Title: "Nhân sự"},
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
+	})
 	publicHash = s.upload("bao-cao.pdf", servertest.PDF("report", 20)).Hash
 	restrictedHash = s.upload("nhan-su.pdf", servertest.PDF("personnel", 3)).Hash
-	s.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d1", Title: "Báo cáo", Hash: publicHash, Name: "bao-cao.pdf"})
-	s.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d2", Title: "Tờ trình", Hash: restrictedHash, Name: "nhan-su.pdf"})
+	s.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "open",
+		Document: "d1",
+		Title:    "Báo cáo",
+		Hash:     publicHash,
+		Name:     "bao-cao.pdf",
+	})
+	s.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "closed",
+		Document: "d2",
+		Title:    "Tờ trình",
+		Hash:     restrictedHash,
+		Name:     "nhan-su.pdf",
+	})
 	s.runCommand(testMeetingID, meeting.Publish{})
 	return s, publicHash, restrictedHash
 }
@@ -216,7 +243,13 @@ var socketCount atomic.Int64
 func (d *testDevice) connectAs(client string, streams ...protocol.Position) *testWebSocket {
 	d.t.Helper()
 	s := d.dial()
-	s.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: client, Program: "test", StreamPositions: streams})
+	s.send(protocol.Message{
+		Type:            protocol.TypeHello,
+		Version:         protocol.Version,
+		ClientID:        client,
+		Program:         "test",
+		StreamPositions: streams,
+	})
 	if m := s.receive(); m.Type != protocol.TypeWelcome || m.Room != d.room.ID || m.Now.IsZero() {
 		d.t.Fatalf("welcome: %+v", m)
 	}
@@ -247,7 +280,14 @@ func (s *testWebSocket) receive() (m protocol.Message) {
 	e := s.unread[0]
 	s.unread = s.unread[1:]
 	return protocol.Message{
-		Type: protocol.TypeEvent, Stream: s.unreadStream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, For: e.For, Body: e.Body,
+		Type:    protocol.TypeEvent,
+		Stream:  s.unreadStream,
+		Seq:     e.Seq,
+		Command: e.Command,
+		At:      e.At,
+		By:      e.By,
+		For:     e.For,
+		Body:    e.Body,
 	}
 }
 

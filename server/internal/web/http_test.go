@@ -37,7 +37,9 @@ func TestPublicRoutes(t *testing.T) {
 	resp := d.do("GET", "/", nil, map[string]string{"Accept-Language": "en"})
 	defer func() { _ = resp.Body.Close() }()
 	page, _ := io.ReadAll(resp.Body)
-	if resp.StatusCode != 200 || !strings.Contains(string(page), r.Fingerprint.ShortCode()) || !strings.Contains(string(page), `lang="en"`) {
+	if resp.StatusCode != 200 ||
+		!strings.Contains(string(page), r.Fingerprint.ShortCode()) ||
+		!strings.Contains(string(page), `lang="en"`) {
 		t.Errorf("join page: %d %s", resp.StatusCode, page)
 	}
 }
@@ -47,9 +49,13 @@ func TestRoutesRequireSession(t *testing.T) {
 	d := newSignedInDevice(t, r, "")
 	for _, token := range []string{"", "x", strings.Repeat("A", 43), strings.Repeat("é", 500)} {
 		d.token = token
-		for _, path := range []string{"GET /v1/me", "GET /v1/meetings", "GET /v1/meetings/m1", "POST /v1/meetings/m1/commands", "POST /v1/documents",
-			"POST /v1/socket-ticket", "DELETE /v1/sessions/current", "PUT /v1/room", "POST /v1/people", "PUT /v1/people/chair/pin",
-			"GET /v1/meetings/m1/items/open/documents/aa", "GET /v1/meetings/m1/items/open/documents/aa/pages/1"} {
+		for _, path := range []string{
+			"GET /v1/me", "GET /v1/meetings", "GET /v1/meetings/m1", "POST /v1/meetings/m1/commands",
+			"POST /v1/documents",
+			"POST /v1/socket-ticket", "DELETE /v1/sessions/current", "PUT /v1/room", "POST /v1/people",
+			"PUT /v1/people/chair/pin",
+			"GET /v1/meetings/m1/items/open/documents/aa", "GET /v1/meetings/m1/items/open/documents/aa/pages/1",
+		} {
 			method, path, _ := strings.Cut(path, " ")
 			d.expectError(method, path, struct{}{}, http.StatusUnauthorized, protocol.CodeSignInRequired)
 		}
@@ -130,7 +136,10 @@ func TestManagePeople(t *testing.T) {
 	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	chair := newSignedInDevice(t, r, servertest.Chair)
-	p := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê  Thanh Bình\u202e"}, PIN: "618203"}
+	p := protocol.CreatePersonRequest{
+		Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê  Thanh Bình\u202e"},
+		PIN:    "618203",
+	}
 	chair.expectError("POST", "/v1/people", p, http.StatusForbidden, protocol.CodeNotAllowed)
 	var got roster.Person
 	for range 2 { // the request is idempotent
@@ -160,11 +169,34 @@ func TestManagePeople(t *testing.T) {
 	if admin.callJSON("DELETE", "/v1/people/binh", nil, nil) != http.StatusNoContent {
 		t.Error("remove")
 	}
-	d.expectError("POST", "/v1/sessions", protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
+	d.expectError(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: "binh", PIN: "618203", Device: protocol.Device{ID: "d"}},
+		401,
+		protocol.CodeWrongPIN,
+	)
 	admin.expectError("DELETE", "/v1/people/"+servertest.Secretary, nil, http.StatusUnprocessableEntity, "last_secretary")
-	chair.expectError("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{New: "904417"}, http.StatusForbidden, protocol.CodeNotAllowed)
-	chair.expectError("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: "904418", New: "904417"}, http.StatusUnauthorized, protocol.CodeWrongPIN)
-	if chair.callJSON("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "904417"}, nil) != http.StatusNoContent {
+	chair.expectError(
+		"PUT",
+		"/v1/people/delegate/pin",
+		protocol.ChangePINRequest{New: "904417"},
+		http.StatusForbidden,
+		protocol.CodeNotAllowed,
+	)
+	chair.expectError(
+		"PUT",
+		"/v1/people/chair/pin",
+		protocol.ChangePINRequest{Old: "904418", New: "904417"},
+		http.StatusUnauthorized,
+		protocol.CodeWrongPIN,
+	)
+	if chair.callJSON(
+		"PUT",
+		"/v1/people/chair/pin",
+		protocol.ChangePINRequest{Old: servertest.PIN, New: "904417"},
+		nil,
+	) != http.StatusNoContent {
 		t.Error("own PIN")
 	}
 	if chair.callJSON("GET", "/v1/me", nil, nil) != 200 {
@@ -195,7 +227,13 @@ func TestRemovedPersonLosesAccessImmediately(t *testing.T) { // [G5]
 	if admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
 		t.Error("repeated removal failed")
 	}
-	delegate.expectError("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, 401, protocol.CodeWrongPIN)
+	delegate.expectError(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}},
+		401,
+		protocol.CodeWrongPIN,
+	)
 }
 
 // deadlineRecorder is a writer that remembers the deadlines it was given.
@@ -213,7 +251,10 @@ func (w *deadlineRecorder) SetReadDeadline(at time.Time) error {
 	return nil
 }
 
-func (w *deadlineRecorder) SetWriteDeadline(at time.Time) error { w.writeDeadline = at; return nil }
+func (w *deadlineRecorder) SetWriteDeadline(at time.Time) error {
+	w.writeDeadline = at
+	return nil
+}
 
 // With HTTP/1.1, the request context is cancelled when the connection's read deadline passes. Routes that take a long
 // time must therefore extend the read deadline, and remove it for a download.
@@ -221,7 +262,11 @@ func TestSlowRoutesExtendDeadlines(t *testing.T) {
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
 	d := newSignedInDevice(t, r, servertest.Delegate)
-	for path, minimum := range map[string]time.Duration{"/info": 40 * time.Second, "/pages/1?width=800": 30 * time.Second, "/annotated?layer=private": 2 * time.Minute} {
+	for path, minimum := range map[string]time.Duration{
+		"/info":                    40 * time.Second,
+		"/pages/1?width=800":       30 * time.Second,
+		"/annotated?layer=private": 2 * time.Minute,
+	} {
 		w := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 		req := httptest.NewRequest("GET", "/v1/meetings/m1/items/open/documents/"+open+path, nil)
 		req.Header.Set("Authorization", "Bearer "+d.token)
@@ -244,13 +289,25 @@ func TestInvalidRequestBodiesAreRejected(t *testing.T) {
 		status           int
 		code             string
 	}{
-		"no JSON":      {"/v1/people", "{", "application/json", 400, protocol.CodeInvalid},
-		"other JSON":   {"/v1/people", "[1]", "application/json", 400, protocol.CodeInvalid},
-		"no type":      {"/v1/people", "{}", "text/plain", 415, protocol.CodeInvalid},
-		"too large":    {"/v1/people", `{"pin":"` + strings.Repeat("1", 10<<20) + `"}`, "application/json", 413, protocol.CodeTooLarge},
-		"no ids":       {"/v1/meetings/m9/commands", `{"body":{"kind":"meeting.create"}}`, "application/json", 400, protocol.CodeInvalid},
-		"unknown kind": {"/v1/meetings/m9/commands", `{"client":"a","command":"b","body":{"kind":"x"}}`, "application/json", 400, "unknown_kind"},
-		"no meeting":   {"/v1/meetings/m9/commands", `{"client":"a","command":"b","body":{"kind":"sitting.open"}}`, "application/json", 404, protocol.CodeNotFound},
+		"no JSON":    {"/v1/people", "{", "application/json", 400, protocol.CodeInvalid},
+		"other JSON": {"/v1/people", "[1]", "application/json", 400, protocol.CodeInvalid},
+		"no type":    {"/v1/people", "{}", "text/plain", 415, protocol.CodeInvalid},
+		"too large":  {"/v1/people", `{"pin":"` + strings.Repeat("1", 10<<20) + `"}`, "application/json", 413, protocol.CodeTooLarge},
+		"no ids":     {"/v1/meetings/m9/commands", `{"body":{"kind":"meeting.create"}}`, "application/json", 400, protocol.CodeInvalid},
+		"unknown kind": {
+			"/v1/meetings/m9/commands",
+			`{"client":"a","command":"b","body":{"kind":"x"}}`,
+			"application/json",
+			400,
+			"unknown_kind",
+		},
+		"no meeting": {
+			"/v1/meetings/m9/commands",
+			`{"client":"a","command":"b","body":{"kind":"sitting.open"}}`,
+			"application/json",
+			404,
+			protocol.CodeNotFound,
+		},
 	} {
 		resp := d.do("POST", c.path, strings.NewReader(c.body), map[string]string{"Content-Type": c.kind})
 		var p protocol.Problem
@@ -272,7 +329,9 @@ func TestDocuments(t *testing.T) {
 	resp := delegate.do("GET", base, nil, map[string]string{"Range": "bytes=5-8"})
 	part, _ := io.ReadAll(resp.Body)
 	_ = resp.Body.Close()
-	if resp.StatusCode != http.StatusPartialContent || string(part) != "test" || !strings.Contains(resp.Header.Get("Cache-Control"), "immutable") {
+	if resp.StatusCode != http.StatusPartialContent ||
+		string(part) != "test" ||
+		!strings.Contains(resp.Header.Get("Cache-Control"), "immutable") {
 		t.Errorf("range: %d %q %v", resp.StatusCode, part, resp.Header)
 	}
 	resp = delegate.do("GET", base, nil, map[string]string{"If-None-Match": resp.Header.Get("ETag")})
@@ -281,11 +340,17 @@ func TestDocuments(t *testing.T) {
 		t.Errorf("conditional: %d", resp.StatusCode)
 	}
 	var info protocol.DocumentInfo
-	if delegate.callJSON("GET", base+"/info", nil, &info) != 200 || info.Pages != 20 || len(info.Sizes) != 20 || info.Sizes[0] != [2]float64{595, 842} || len(info.Outline) != 1 {
+	if delegate.callJSON("GET", base+"/info", nil, &info) != 200 ||
+		info.Pages != 20 ||
+		len(info.Sizes) != 20 ||
+		info.Sizes[0] != [2]float64{595, 842} ||
+		len(info.Outline) != 1 {
 		t.Errorf("info: %+v", info)
 	}
 	var text protocol.PageText
-	if delegate.callJSON("GET", base+"/pages/3/text", nil, &text) != 200 || text.Lines[0].Words[1].Text != "3" || text.Lines[0].Words[0].Box != [4]float64{72, 72, 172, 84} {
+	if delegate.callJSON("GET", base+"/pages/3/text", nil, &text) != 200 ||
+		text.Lines[0].Words[1].Text != "3" ||
+		text.Lines[0].Words[0].Box != [4]float64{72, 72, 172, 84} {
 		t.Errorf("text: %+v", text)
 	}
 	for accept, want := range map[string]string{"gzip": "gzip", "identity": ""} {
@@ -296,11 +361,24 @@ func TestDocuments(t *testing.T) {
 		}
 	}
 	for path, want := range map[string]int{
-		"/pages/0/texts": 404, "/pages/21/texts": 404, "/pages/9223372036854775807/texts": 404,
-		"/pages/3?width=800": 200, "/pages/3?width=2400": 200, "/pages/20?width=200": 200, "/pages/3/tile?width=3200&x=1&y=2": 200,
-		"/pages/3/tile?width=12800&x=24&y=35": 200, "/pages/3/tile?width=12800&x=25&y=0": 400, "/pages/3/tile?width=51200&x=0&y=0": 400,
-		"/pages/0?width=800": 404, "/pages/21?width=800": 404, "/pages/x?width=800": 400, "/pages/3?width=801": 400,
-		"/pages/3": 400, "/pages/3/tile?width=3200&x=-1&y=0": 400, "/pages/3/tile?width=3200&x=99&y=0": 400, "/pages/99999999999999999999?width=800": 400,
+		"/pages/0/texts":                        404,
+		"/pages/21/texts":                       404,
+		"/pages/9223372036854775807/texts":      404,
+		"/pages/3?width=800":                    200,
+		"/pages/3?width=2400":                   200,
+		"/pages/20?width=200":                   200,
+		"/pages/3/tile?width=3200&x=1&y=2":      200,
+		"/pages/3/tile?width=12800&x=24&y=35":   200,
+		"/pages/3/tile?width=12800&x=25&y=0":    400,
+		"/pages/3/tile?width=51200&x=0&y=0":     400,
+		"/pages/0?width=800":                    404,
+		"/pages/21?width=800":                   404,
+		"/pages/x?width=800":                    400,
+		"/pages/3?width=801":                    400,
+		"/pages/3":                              400,
+		"/pages/3/tile?width=3200&x=-1&y=0":     400,
+		"/pages/3/tile?width=3200&x=99&y=0":     400,
+		"/pages/99999999999999999999?width=800": 400,
 	} {
 		resp := delegate.do("GET", base+path, nil, nil)
 		_ = resp.Body.Close()
@@ -330,7 +408,9 @@ func TestUpload(t *testing.T) {
 		status int
 		code   string
 	}{
-		"empty": {"", 422, "pdf_empty"}, "picture": {"\x89PNG\r\n\x1a\n", 422, "pdf_not_pdf"}, "broken": {"%PDF-test 0 x", 422, "pdf_broken"},
+		"empty":          {"", 422, "pdf_empty"},
+		"picture":        {"\x89PNG\r\n\x1a\n", 422, "pdf_not_pdf"},
+		"broken":         {"%PDF-test 0 x", 422, "pdf_broken"},
 		"too many pages": {"%PDF-test 1000000 x", 422, "pdf_too_many_pages"},
 	} {
 		resp := d.do("POST", "/v1/documents?name=x.pdf", strings.NewReader(c.body), nil)
@@ -374,7 +454,8 @@ func TestRepeatedCommandIsIdempotent(t *testing.T) {
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	req := protocol.CommandRequest{Client: "c", Command: "open-1", Body: encodeCommand(t, meeting.OpenSitting{})}
 	var first, second protocol.CommandResponse
-	if chair.callJSON("POST", "/v1/meetings/m1/commands", req, &first) != 200 || chair.callJSON("POST", "/v1/meetings/m1/commands", req, &second) != 200 {
+	if chair.callJSON("POST", "/v1/meetings/m1/commands", req, &first) != 200 ||
+		chair.callJSON("POST", "/v1/meetings/m1/commands", req, &second) != 200 {
 		t.Fatal("open")
 	}
 	if first.Positions[0] != second.Positions[0] {

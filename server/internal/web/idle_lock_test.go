@@ -50,7 +50,13 @@ func TestLockedSessionIsRefusedOnEveryRoute(t *testing.T) { // [G35]
 		t.Errorf("the socket was closed with %d", code)
 	}
 	app.expectError("PUT", idleLockPath, protocol.IdleLockRequest{Seconds: 60}, http.StatusLocked, protocol.CodeSessionLocked)
-	app.expectError("POST", "/v1/sessions/current/unlock", protocol.UnlockRequest{PIN: ownPIN}, http.StatusUnauthorized, protocol.CodeWrongPIN)
+	app.expectError(
+		"POST",
+		"/v1/sessions/current/unlock",
+		protocol.UnlockRequest{PIN: ownPIN},
+		http.StatusUnauthorized,
+		protocol.CodeWrongPIN,
+	)
 	app.unlock(servertest.PIN)
 	if !app.isSignedIn() {
 		t.Error("the PIN does not unlock the session")
@@ -79,7 +85,9 @@ func TestIdleDeadlineAndKeyOutlastARestart(t *testing.T) { // [G35]
 	if app.isSignedIn() {
 		t.Error("the session is open for more than 15 minutes")
 	}
-	if app.postponeLock(time.Minute, "other") != http.StatusLocked || app.postponeLock(time.Minute, "key") != http.StatusNoContent || !app.isSignedIn() {
+	if app.postponeLock(time.Minute, "other") != http.StatusLocked ||
+		app.postponeLock(time.Minute, "key") != http.StatusNoContent ||
+		!app.isSignedIn() {
 		t.Error("only the app's key must lift the lock")
 	}
 	r.AdvanceClock(2 * time.Minute)
@@ -112,6 +120,7 @@ func TestSittingDoesNotLiftAnEarlierLock(t *testing.T) { // [G35]
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	r.AdvanceClock(3 * time.Hour)
 	if !chair.isSignedIn() || absent.isSignedIn() {
-		t.Errorf("in the sitting, the chair's session works: %t; the one that was locked before: %t", chair.isSignedIn(), absent.isSignedIn())
+		t.Errorf("in the sitting, the chair's session works: %t; the one that was locked before: %t",
+			chair.isSignedIn(), absent.isSignedIn())
 	}
 }

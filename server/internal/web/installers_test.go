@@ -39,8 +39,11 @@ func uploadSampleInstallers(t *testing.T, r *servertest.Room) *noScriptBrowser {
 	}
 	b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/installers"}}, b.baseURL)
 	files := map[string][]byte{
-		"phonghop-android.apk": []byte(sampleAPK), "phonghop-windows-setup.exe": []byte("MZ"), "phonghop-windows.msi": []byte("\xd0\xcf\x11\xe0"),
-		"phonghop-macos.dmg": []byte("image"), "phonghop_1.0.0_amd64.deb": []byte("!<arch>\n"),
+		"phonghop-android.apk":       []byte(sampleAPK),
+		"phonghop-windows-setup.exe": []byte("MZ"),
+		"phonghop-windows.msi":       []byte("\xd0\xcf\x11\xe0"),
+		"phonghop-macos.dmg":         []byte("image"),
+		"phonghop_1.0.0_amd64.deb":   []byte("!<arch>\n"),
 	}
 	allowInstallers(t, r, files)
 	status, page := b.sendFiles("/installers", files)
@@ -99,14 +102,16 @@ func TestInstallerUploadDownloadAndRemoval(t *testing.T) { // [J6]
 	if status, body := visitor.open("/app/apk"); status != http.StatusOK || body != sampleAPK {
 		t.Errorf("download: %d %q", status, body)
 	}
-	if status, body := visitor.openWithHeader("/app/apk", "Range", "bytes=5-"); status != http.StatusPartialContent || body != sampleAPK[5:] {
+	if status, body := visitor.openWithHeader("/app/apk", "Range", "bytes=5-"); status != http.StatusPartialContent ||
+		body != sampleAPK[5:] {
 		t.Errorf("resumed download: %d %q", status, body)
 	}
 	plain, _ := servePlainHTTPAs(t, r, servertest.Secretary)
 	if resp := plainHTTPRequest(t, "GET", plain.URL+"/app/apk", nil, nil); resp.StatusCode != http.StatusNotFound {
 		t.Errorf("download without encryption: %d", resp.StatusCode)
 	}
-	if _, page := admin.send("/installers/remove", url.Values{"id": {"apk"}}, admin.baseURL); strings.Contains(page, "/app/apk") || !strings.Contains(page, "/app/exe") {
+	if _, page := admin.send("/installers/remove", url.Values{"id": {"apk"}}, admin.baseURL); strings.Contains(page, "/app/apk") ||
+		!strings.Contains(page, "/app/exe") {
 		t.Errorf("after the removal: %s", page)
 	}
 	if status, _ := visitor.open("/app/apk"); status != http.StatusNotFound {

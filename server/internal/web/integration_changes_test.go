@@ -12,7 +12,12 @@ import (
 // replaceDocument adds a version with the given file name to a document of the test meeting.
 func (d *testDevice) replaceDocument(item meeting.ItemID, document meeting.DocumentID, name string) {
 	d.t.Helper()
-	d.runCommand(testMeetingID, meeting.ReplaceDocument{Item: item, Document: document, Name: name, Hash: d.upload(name, servertest.PDF(name, 1)).Hash})
+	d.runCommand(testMeetingID, meeting.ReplaceDocument{
+		Item:     item,
+		Document: document,
+		Name:     name,
+		Hash:     d.upload(name, servertest.PDF(name, 1)).Hash,
+	})
 }
 
 func TestMeetingListFindsWhatChangedSince(t *testing.T) { // [I6]
@@ -29,10 +34,17 @@ func TestMeetingListFindsWhatChangedSince(t *testing.T) { // [I6]
 		{"nothing", func() {}, false},
 		{"a new date", run(secretary, meeting.Reschedule{Starts: r.Now().Add(time.Hour), Reason: "Bão"}), true},
 		{"a new version", func() { secretary.replaceDocument("open", "d1", "a.pdf") }, true},
-		{"a restart", func() { r.Stop(); r.Start() }, false},
+		{"a restart", func() {
+			r.Stop()
+			r.Start()
+		}, false},
 		{"a version in a restricted item", func() { secretary.replaceDocument("closed", "d2", "b.pdf") }, false},
 		{"a document's title", run(secretary, meeting.RetitleDocument{Item: "open", Document: "d1", Title: "Mới"}), true},
-		{"an item's title", run(secretary, meeting.ChangeItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Mới"}}), true},
+		{
+			"an item's title",
+			run(secretary, meeting.ChangeItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Mới"}}),
+			true,
+		},
 		{"the opening", run(chair, meeting.OpenSitting{}), true},
 		{"the start of an item", run(chair, meeting.SetItemState{Item: "open", To: meeting.Running}), true},
 		{"an unapproved conclusion", run(secretary, meeting.RecordConclusion{Item: "open", Text: "Thống nhất"}), false},

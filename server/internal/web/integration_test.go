@@ -120,11 +120,17 @@ func (s otherSystem) meetingIDs(query string) string {
 }
 
 func sampleNewMeeting() api.NewMeeting {
-	return api.NewMeeting{Title: "Phiên họp tháng 11", StartsAt: time.Date(2040, 11, 23, 8, 0, 0, 0, time.FixedZone("", 7*3600)),
+	return api.NewMeeting{
+		Title:    "Phiên họp tháng 11",
+		StartsAt: time.Date(2040, 11, 23, 8, 0, 0, 0, time.FixedZone("", 7*3600)),
 		Participants: []api.NewParticipant{
 			{Person: servertest.Chair, Role: "chair", Member: true, Chairman: true},
 			{Person: servertest.Delegate, Member: true}, {Person: servertest.Guest, Role: "guest"}},
-		Agenda: []api.NewAgendaItem{{ID: "budget", Title: "Dự toán", Reporter: servertest.Delegate}, {ID: "annex", Parent: "budget", Title: "Phân bổ"}}}
+		Agenda: []api.NewAgendaItem{
+			{ID: "budget", Title: "Dự toán", Reporter: servertest.Delegate},
+			{ID: "annex", Parent: "budget", Title: "Phân bổ"},
+		},
+	}
 }
 
 func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
@@ -134,7 +140,12 @@ func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 	other := newOtherSystem(secretary, "b")
 	created := s.create("lịch/11", sampleNewMeeting())
 	m := created.created
-	if m == nil || m.Status != "draft" || len(m.Participants) != 4 || m.Participants[3].Roles[0] != "guest" || len(m.Agenda) != 2 || m.Agenda[1].Parent != "budget" {
+	if m == nil ||
+		m.Status != "draft" ||
+		len(m.Participants) != 4 ||
+		m.Participants[3].Roles[0] != "guest" ||
+		len(m.Agenda) != 2 ||
+		m.Agenda[1].Parent != "budget" {
 		t.Fatalf("created: %s", created.body)
 	}
 	first := servertest.PDF("first", 2)
@@ -155,7 +166,11 @@ func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 		t.Errorf("its creator lists the draft as %q, another account as %q", own, foreign)
 	}
 
-	secretary.runCommand(m.ID, meeting.ChangeItem{ID: "annex", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phân bổ chi tiết"}})
+	secretary.runCommand(m.ID, meeting.ChangeItem{
+		ID:      "annex",
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: "Phân bổ chi tiết"},
+	})
 	secretary.runCommand(m.ID, meeting.Publish{})
 	r.Stop()
 	r.Start()
@@ -225,17 +240,29 @@ func TestRepeatedRequestCompletesInterruptedMeeting(t *testing.T) { // [I8]
 
 func TestNewMeetingStartsFromABody(t *testing.T) { // [I8]
 	r := servertest.New(t)
-	change := org.Change{Units: []org.Unit{{ID: "office", Name: "Văn phòng"}},
-		Bodies: []org.Body{{ID: "committee", Name: "UBND xã", Unit: "office", Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}}}}}
+	change := org.Change{
+		Units: []org.Unit{{ID: "office", Name: "Văn phòng"}},
+		Bodies: []org.Body{
+			{ID: "committee", Name: "UBND xã", Unit: "office", Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}}},
+		},
+	}
 	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change))
 	if err != nil {
 		t.Fatal(err)
 	}
 	s := newOtherSystem(newSignedInDevice(t, r, servertest.Secretary), "a")
 	s.create("other", sampleNewMeeting())
-	got := s.create("1", api.NewMeeting{Title: "Họp", Body: "committee", Agenda: []api.NewAgendaItem{{ID: "1", Title: "Báo cáo", Reporter: servertest.Chair}}})
+	got := s.create("1", api.NewMeeting{
+		Title:  "Họp",
+		Body:   "committee",
+		Agenda: []api.NewAgendaItem{{ID: "1", Title: "Báo cáo", Reporter: servertest.Chair}},
+	})
 	m := got.created
-	if m == nil || m.HostUnit != "office" || len(m.Participants) != 2 || !m.Participants[0].Member || s.meetingIDs("body=committee") != m.ID {
+	if m == nil ||
+		m.HostUnit != "office" ||
+		len(m.Participants) != 2 ||
+		!m.Participants[0].Member ||
+		s.meetingIDs("body=committee") != m.ID {
 		t.Errorf("created: %s", got.body)
 	}
 }
@@ -268,8 +295,10 @@ func TestWritesNeedTheOwnersPermissions(t *testing.T) { // [I7]
 func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 	r := servertest.New(t)
 	secretary := newSignedInDevice(t, r, servertest.Secretary)
-	change := org.Change{Units: []org.Unit{{ID: "office", Name: "Văn phòng"}, {ID: "records", Parent: "office", Name: "Văn thư"}},
-		Positions: []org.Position{{Person: servertest.Delegate, Unit: "records"}}}
+	change := org.Change{
+		Units:     []org.Unit{{ID: "office", Name: "Văn phòng"}, {ID: "records", Parent: "office", Name: "Văn thư"}},
+		Positions: []org.Position{{Person: servertest.Delegate, Unit: "records"}},
+	}
 	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change))
 	if err != nil {
 		t.Fatal(err)
@@ -277,8 +306,12 @@ func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 	day := func(n int) time.Time { return r.Now().Truncate(time.Hour).AddDate(0, 0, n).UTC() }
 	starts := map[string]time.Time{"a": day(-9), "b": day(-2), "c": day(3), "d": day(3), "e": day(8), "draft": day(4)}
 	for id, at := range starts {
-		secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: id, Starts: at, HostUnit: map[string]org.UnitID{"a": "records"}[id]}})
-		secretary.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+		secretary.runCommand(id, meeting.Create{
+			Description: meeting.Description{Title: id, Starts: at, HostUnit: map[string]org.UnitID{"a": "records"}[id]},
+		})
+		secretary.runCommand(id, meeting.SetParticipant{
+			Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
+		})
 		if id == "b" || id == "e" {
 			secretary.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate}})
 		}
@@ -289,16 +322,35 @@ func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 	secretary.runCommand("d", meeting.Cancel{Reason: "Hoãn"})
 	s := newOtherSystem(secretary, "a")
 	for query, want := range map[string]string{
-		"": "e d c b a", "when=upcoming": "c e", "when=past": "d b a", "status=cancelled": "d", "status=draft": "", "person=delegate": "e b", "person=nobody": "",
-		"person=delegate&when=upcoming": "e", "unit=office": "e b a", "unit=office&unit_role=hosts": "a", "unit=records&when=past": "b a",
+		"":                              "e d c b a",
+		"when=upcoming":                 "c e",
+		"when=past":                     "d b a",
+		"status=cancelled":              "d",
+		"status=draft":                  "",
+		"person=delegate":               "e b",
+		"person=nobody":                 "",
+		"person=delegate&when=upcoming": "e",
+		"unit=office":                   "e b a",
+		"unit=office&unit_role=hosts":   "a",
+		"unit=records&when=past":        "b a",
 		"from=" + starts["b"].Format(time.RFC3339) + "&until=" + starts["e"].In(time.FixedZone("", 7*3600)).Format(time.RFC3339): "d c b",
 	} {
 		if got := s.meetingIDs(query); got != want {
 			t.Errorf("%q lists %q, want %q", query, got, want)
 		}
 	}
-	for query, what := range map[string]string{"limit=0": "limit", "limit=201": "limit", "limit=x": "limit", "cursor=abc": "cursor", "when=soon": "when",
-		"from=2026-11-23": "from", "persn=chair": "persn", "person=a&person=b": "person", "unit_role=hosts": "unit", "a=%": "query"} {
+	for query, what := range map[string]string{
+		"limit=0":           "limit",
+		"limit=201":         "limit",
+		"limit=x":           "limit",
+		"cursor=abc":        "cursor",
+		"when=soon":         "when",
+		"from=2026-11-23":   "from",
+		"persn=chair":       "persn",
+		"person=a&person=b": "person",
+		"unit_role=hosts":   "unit",
+		"a=%":               "query",
+	} {
 		var problem protocol.Problem
 		s.callJSON("GET", "/api/v1/meetings?"+query, nil, &problem)
 		wantProblem(t, &problem, protocol.CodeInvalid, what)
@@ -321,12 +373,33 @@ func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixtur
 	secretary := h.secretary
 	chair := h.chair
 	socket := h.chair.connect()
-	secretary.runCommand(testMeetingID, meeting.ChangeItem{ID: "closed", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: hidden}})
-	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "closed-part", Parent: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: hidden}})
-	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "wider", Parent: "closed", Wider: true, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Công khai"}})
+	secretary.runCommand(testMeetingID, meeting.ChangeItem{
+		ID:      "closed",
+		Type:    meeting.ItemDecide,
+		Details: meeting.ItemDetails{Title: hidden},
+	})
+	secretary.runCommand(testMeetingID, meeting.AddItem{
+		ID:      "closed-part",
+		Parent:  "closed",
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: hidden},
+	})
+	secretary.runCommand(testMeetingID, meeting.AddItem{
+		ID:      "wider",
+		Parent:  "closed",
+		Wider:   true,
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: "Công khai"},
+	})
 	secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "wider", Text: hidden}) // never approved
 	assign := func(id task.ID, text string, source task.Source) {
-		c := task.Assign{Ref: task.Ref{Task: id}, Description: text, Due: "2040-01-31", Assignee: task.Party{Person: servertest.Secretary}, Source: source}
+		c := task.Assign{
+			Ref:         task.Ref{Task: id},
+			Description: text,
+			Due:         "2040-01-31",
+			Assignee:    task.Party{Person: servertest.Secretary},
+			Source:      source,
+		}
 		if m := socket.taskCommand(servertest.Chair, string(id), c); m.Type != protocol.TypeCommandDone {
 			t.Fatalf("assign %s: %+v", id, m)
 		}
@@ -341,9 +414,14 @@ func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixtur
 		secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: c.item, Vote: "unannounced", Plan: plan})
 		plan.Question = c.text
 		secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: c.item, Vote: "v", Plan: plan})
-		for _, command := range []meeting.Command{meeting.OpenVote{Item: c.item, Vote: "v"}, meeting.CastVote{Item: c.item, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}},
-			meeting.CloseVote{Item: c.item, Vote: "v"}, meeting.AnnounceVote{Item: c.item, Vote: "v"},
-			meeting.RecordConclusion{Item: c.item, Text: c.text}, meeting.ApproveConclusion{Item: c.item, Number: 1}} {
+		for _, command := range []meeting.Command{
+			meeting.OpenVote{Item: c.item, Vote: "v"},
+			meeting.CastVote{Item: c.item, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}},
+			meeting.CloseVote{Item: c.item, Vote: "v"},
+			meeting.AnnounceVote{Item: c.item, Vote: "v"},
+			meeting.RecordConclusion{Item: c.item, Text: c.text},
+			meeting.ApproveConclusion{Item: c.item, Number: 1},
+		} {
 			chair.runCommand(testMeetingID, command)
 		}
 		assign(task.ID("t-"+c.item), c.text, task.Source{Meeting: testMeetingID, Item: c.item})
@@ -368,14 +446,28 @@ func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
 	s := newOtherSystem(f.secretary, "a")
 
 	const base = "/api/v1/meetings/" + testMeetingID
-	for _, path := range []string{"/api/v1/meetings", "/api/v1/tasks", "/api/v1/tasks?limit=1", base, base + "/documents", base + "/decisions"} {
+	for _, path := range []string{
+		"/api/v1/meetings",
+		"/api/v1/tasks",
+		"/api/v1/tasks?limit=1",
+		base,
+		base + "/documents",
+		base + "/decisions",
+	} {
 		resp := s.do("GET", path, nil, nil)
 		body, err := io.ReadAll(resp.Body)
 		_ = resp.Body.Close()
 		if err != nil || resp.StatusCode != http.StatusOK {
 			t.Fatalf("%s: %d, %v", path, resp.StatusCode, err)
 		}
-		for _, secret := range append(slices.Clone(hiddenHashes), hidden, "nhan-su", `"parent"`, `"item":"closed`, `"id":"closed`, "next_cursor") {
+		for _, secret := range append(slices.Clone(hiddenHashes),
+			hidden,
+			"nhan-su",
+			`"parent"`,
+			`"item":"closed`,
+			`"id":"closed`,
+			"next_cursor",
+		) {
 			if bytes.Contains(body, []byte(secret)) {
 				t.Errorf("%s reveals %s: %s", path, secret, body)
 			}
@@ -398,7 +490,13 @@ func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
 		strings.Contains(string(decisions.body), "vote.") { // an untranslated key
 		t.Errorf("decisions: %s", decisions.body)
 	}
-	for query, want := range map[string]int{"": 1, "meeting=m1&assignee=secretary&status=assigned": 1, "assignee=chair": 0, "status=confirmed": 0, "updated_since=2099-01-01T00:00:00Z": 0} {
+	for query, want := range map[string]int{
+		"": 1,
+		"meeting=m1&assignee=secretary&status=assigned": 1,
+		"assignee=chair":                     0,
+		"status=confirmed":                   0,
+		"updated_since=2099-01-01T00:00:00Z": 0,
+	} {
 		var page api.TaskPage
 		s.callJSON("GET", "/api/v1/tasks?"+query, nil, &page)
 		if len(page.Tasks) != want || want > 0 && page.Tasks[0].Due != "2040-01-31" {

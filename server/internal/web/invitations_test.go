@@ -27,7 +27,10 @@ func setUpInvitations(t *testing.T, r *servertest.Room) *testDevice {
 		d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: id, Roles: f}})
 	}
 	d.runCommand(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	for id, c := range map[string]roster.Contact{servertest.Chair: {Mail: "tuong@hailam.gov.vn"}, servertest.Delegate: {Mail: "ngan@hailam.gov.vn", Phone: "0912 345 678"}} {
+	for id, c := range map[string]roster.Contact{
+		servertest.Chair:    {Mail: "tuong@hailam.gov.vn"},
+		servertest.Delegate: {Mail: "ngan@hailam.gov.vn", Phone: "0912 345 678"},
+	} {
 		if status := d.callJSON("PUT", "/v1/people/"+id+"/contact", c, nil); status != http.StatusOK {
 			t.Fatalf("contact of %s: %d", id, status)
 		}
@@ -36,7 +39,11 @@ func setUpInvitations(t *testing.T, r *servertest.Room) *testDevice {
 }
 
 func descriptionWithStartHour(hour int) meeting.Description {
-	return meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng họp số 1", Starts: time.Date(2099, 11, 24, hour-7, 0, 0, 0, time.UTC)}
+	return meeting.Description{
+		Title:  "Phiên họp thường kỳ",
+		Place:  "Phòng họp số 1",
+		Starts: time.Date(2099, 11, 24, hour-7, 0, 0, 0, time.UTC),
+	}
 }
 
 const invitationsPath = "/v1/meetings/" + testMeetingID + "/invitations"
@@ -82,11 +89,16 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	d.runCommand(testMeetingID, meeting.Publish{})
 	var before protocol.Invitations
 	d.callJSON("GET", invitationsPath, nil, &before)
-	if !before.Mail || before.Due != 2 || len(before.People) != 3 || !strings.Contains(before.Text, "08 giờ 00, thứ Ba, ngày 24 tháng 11 năm 2099") {
+	if !before.Mail ||
+		before.Due != 2 ||
+		len(before.People) != 3 ||
+		!strings.Contains(before.Text, "08 giờ 00, thứ Ba, ngày 24 tháng 11 năm 2099") {
 		t.Errorf("%+v", before)
 	}
 	got := sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"})
-	if formatDeliveryStates(got) != "chair:sent delegate:refusedno_mailbox guest:" || got.Due != 0 || got.People[1].ServerReply != "550 5.1.1 no such user" {
+	if formatDeliveryStates(got) != "chair:sent delegate:refusedno_mailbox guest:" ||
+		got.Due != 0 ||
+		got.People[1].ServerReply != "550 5.1.1 no such user" {
 		t.Errorf("%s, %d due", formatDeliveryStates(got), got.Due)
 	}
 	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"}) // the answer was lost
@@ -124,13 +136,21 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	r.SMTPServer.Set(func(s *smtptest.Server) { s.RcptReplies = nil })
 	d.callJSON("PUT", "/v1/people/chair/contact", roster.Contact{}, nil)
 	got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s5", Withdraw: true})
-	if formatDeliveryStates(got) != "chair:withdrawn guest: delegate:withdrawn" || !got.Withdrawn || !strings.Contains(got.Text, "thu hồi giấy mời") {
+	if formatDeliveryStates(got) != "chair:withdrawn guest: delegate:withdrawn" ||
+		!got.Withdrawn ||
+		!strings.Contains(got.Text, "thu hồi giấy mời") {
 		t.Errorf("withdrawn: %s, %+v", formatDeliveryStates(got), got)
 	}
 	if n := len(r.SMTPServer.Messages()); n != 5 {
 		t.Errorf("unexpected number of emails: %d", n)
 	}
-	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s6", People: []roster.PersonID{servertest.Guest}}, http.StatusBadRequest, protocol.CodeInvalid)
+	d.expectError(
+		"POST",
+		invitationsPath,
+		protocol.SendInvitations{ID: "s6", People: []roster.PersonID{servertest.Guest}},
+		http.StatusBadRequest,
+		protocol.CodeInvalid,
+	)
 }
 
 // Without a mail server, the invitation text, the list and the calendar entry are still available.
@@ -166,7 +186,11 @@ func TestContactsAreForSecretaries(t *testing.T) { // [H33]
 	if err != nil || bytes.Contains(data, []byte("hailam.gov.vn")) || bytes.Contains(data, []byte("0912345678")) {
 		t.Errorf("%v %s", err, data)
 	}
-	added := protocol.CreatePersonRequest{Person: roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê Văn Bình"}, PIN: "618203", Contact: roster.Contact{Mail: "binh@"}}
+	added := protocol.CreatePersonRequest{
+		Person:  roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê Văn Bình"},
+		PIN:     "618203",
+		Contact: roster.Contact{Mail: "binh@"},
+	}
 	d.expectError("POST", "/v1/people", added, http.StatusBadRequest, protocol.CodeInvalid)
 	added.Contact = roster.Contact{Phone: "0912 345 678"}
 	if status := d.callJSON("POST", "/v1/people", added, nil); status != http.StatusCreated {
@@ -188,7 +212,9 @@ func TestCancelledMeetingNotifiesInvitees(t *testing.T) { // [C38] [H34]
 	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1", People: []roster.PersonID{servertest.Chair}})
 	d.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão số 9"})
 	got := sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s2"})
-	if formatDeliveryStates(got) != "chair:withdrawn delegate:withdrawn guest:" || got.Due != 0 || !strings.Contains(got.Text, "Lý do: Bão số 9.") {
+	if formatDeliveryStates(got) != "chair:withdrawn delegate:withdrawn guest:" ||
+		got.Due != 0 ||
+		!strings.Contains(got.Text, "Lý do: Bão số 9.") {
 		t.Errorf("%s: %+v", formatDeliveryStates(got), got)
 	}
 	var list protocol.Meetings
@@ -237,16 +263,36 @@ func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 	}
 	wantCalendar("SEQUENCE:1", "METHOD:PUBLISH")
 	d.callJSON("POST", invitationsPath+"/copies", protocol.RecordInvitationCopy{Form: protocol.InvitationAsText}, nil)
-	d.callJSON("POST", invitationsPath+"/copies", protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: servertest.Guest}, nil)
-	d.expectError("POST", invitationsPath+"/copies", protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: "nobody"}, http.StatusBadRequest, protocol.CodeInvalid)
+	d.callJSON(
+		"POST",
+		invitationsPath+"/copies",
+		protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: servertest.Guest},
+		nil,
+	)
+	d.expectError(
+		"POST",
+		invitationsPath+"/copies",
+		protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: "nobody"},
+		http.StatusBadRequest,
+		protocol.CodeInvalid,
+	)
 	wantOutdated("calendar: text: chair/text: delegate/text: guest/text:")
-	d.runCommand(testMeetingID, meeting.AddItem{ID: "b", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kế hoạch"}, Audience: []meeting.PersonID{servertest.Guest}})
+	d.runCommand(testMeetingID, meeting.AddItem{
+		ID:       "b",
+		Type:     meeting.ItemReport,
+		Details:  meeting.ItemDetails{Title: "Kế hoạch"},
+		Audience: []meeting.PersonID{servertest.Guest},
+	})
 	wantOutdated("calendar:agenda text: chair/text: delegate/text: guest/text:items")
 	wantCalendar("SEQUENCE:2")
 	wantCalendar("SEQUENCE:2")
 	r.Stop()
 	r.Start()
-	d.runCommand(testMeetingID, meeting.Reschedule{Place: "Phòng họp số 1", Starts: descriptionWithStartHour(14).Starts, Reason: "Trùng lịch"})
+	d.runCommand(testMeetingID, meeting.Reschedule{
+		Place:  "Phòng họp số 1",
+		Starts: descriptionWithStartHour(14).Starts,
+		Reason: "Trùng lịch",
+	})
 	wantOutdated("text:time calendar:time chair/calendar:time delegate/calendar:time guest/calendar:time")
 	wantCalendar("SEQUENCE:3")
 	d.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão"})
@@ -265,7 +311,9 @@ func TestBookingsAreForThoseWhoPrepareMeetings(t *testing.T) { // [H14b]
 		t.Errorf("a delegate gets %+v", got)
 	}
 	d.runCommand("other", meeting.Create{Description: meeting.Description{Title: "Không có giờ"}})
-	d.runCommand("other", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.runCommand("other", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	for who, title := range map[string]string{servertest.Secretary: "Phiên họp thường kỳ", servertest.Delegate: ""} {
 		got := bookingsOf(who)
 		if len(got) != 1 || got[0].Title != title || !slices.Equal(got[0].Chairs, []roster.PersonID{servertest.Chair}) {

@@ -25,8 +25,15 @@ type Lease interface {
 const leaseRenewalTimeout = 2 * time.Second
 
 var (
-	errLeaseExpired        = &httpx.Error{Status: http.StatusServiceUnavailable, Problem: protocol.Problem{Code: protocol.CodeUnavailable, What: "this node cannot reach the database", RetryAfter: 1}}
-	errRequestForOtherHost = httpx.NewError(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
+	errLeaseExpired = &httpx.Error{
+		Status:  http.StatusServiceUnavailable,
+		Problem: protocol.Problem{Code: protocol.CodeUnavailable, What: "this node cannot reach the database", RetryAfter: 1},
+	}
+	errRequestForOtherHost = httpx.NewError(
+		http.StatusMisdirectedRequest,
+		protocol.CodeUnavailable,
+		"this connection belongs to another host name",
+	)
 )
 
 // isServedWithoutLease reports whether a route may be served after the lease has expired, when another cluster node may

@@ -30,7 +30,13 @@ func (d *testDevice) fillShelf(id string, purpose meeting.Purpose, content strin
 func (d *testDevice) expectRefusal(id string, c meeting.Command, status int, code string) {
 	d.t.Helper()
 	d.commandCount++
-	d.expectError("POST", "/v1/meetings/"+id+"/commands", protocol.CommandRequest{Client: "http", Command: commandID(d.commandCount), Body: encodeCommand(d.t, c)}, status, code)
+	d.expectError(
+		"POST",
+		"/v1/meetings/"+id+"/commands",
+		protocol.CommandRequest{Client: "http", Command: commandID(d.commandCount), Body: encodeCommand(d.t, c)},
+		status,
+		code,
+	)
 }
 
 // expectShelfAccess checks whether the person can download, find and copy the document of fillShelf.
@@ -43,7 +49,12 @@ func (d *testDevice) expectShelfAccess(want bool, id, hash, content string) {
 		d.t.Errorf("want access %t, got status %d and search results %+v", want, status, found.Meetings)
 	}
 	if !want {
-		d.expectRefusal(testMeetingID, meeting.AttachDocument{Item: "open", Document: "copy", Name: "a.pdf", Hash: hash, Source: id}, http.StatusNotFound, protocol.CodeNotFound)
+		d.expectRefusal(
+			testMeetingID,
+			meeting.AttachDocument{Item: "open", Document: "copy", Name: "a.pdf", Hash: hash, Source: id},
+			http.StatusNotFound,
+			protocol.CodeNotFound,
+		)
 	}
 }
 
@@ -56,7 +67,12 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 		admin.expectRefusal(id, createShelfCommand(purpose), http.StatusForbidden, protocol.CodeNotAllowed)
 	}
 	owner.expectRefusal("other", createShelfCommand(meeting.ForPrivateLibrary), http.StatusForbidden, protocol.CodeNotAllowed)
-	newSignedInDevice(t, r, servertest.Screen).expectRefusal(meeting.PrivateShelfID(servertest.Screen), createShelfCommand(meeting.ForPrivateLibrary), http.StatusForbidden, protocol.CodeNotAllowed)
+	newSignedInDevice(t, r, servertest.Screen).expectRefusal(
+		meeting.PrivateShelfID(servertest.Screen),
+		createShelfCommand(meeting.ForPrivateLibrary),
+		http.StatusForbidden,
+		protocol.CodeNotAllowed,
+	)
 	hash := owner.fillShelf(id, meeting.ForPrivateLibrary, "diary")
 	owner.expectShelfAccess(true, id, hash, "diary")
 	if r.Services().Registry.MayPrepareMeetings(servertest.Delegate) {
@@ -76,7 +92,9 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 	expectHidden()
 	for _, c := range routeCases {
 		if path, ok := strings.CutPrefix(c.route, "GET /v1/meetings/{meeting}"); ok {
-			path = strings.NewReplacer("{item}", "folder", "{hash}", hash, "{page}", "1", "{kind}", "minutes", "{", "", "}", "").Replace(path) + "?q=diary&width=200"
+			path = strings.NewReplacer("{item}", "folder", "{hash}", hash, "{page}", "1", "{kind}", "minutes", "{", "", "}", "").
+				Replace(path) +
+				"?q=diary&width=200"
 			got := admin.callJSON("GET", "/v1/meetings/"+id+path, nil, nil)
 			missing := admin.callJSON("GET", "/v1/meetings/missing"+path, nil, nil)
 			if got != missing || got < 400 {
@@ -96,7 +114,9 @@ func TestSharedShelfFollowsAudiences(t *testing.T) { // [C18] [C41b] [H24a]
 	r := servertest.New(t)
 	admin, _, _ := prepareMeeting(t, r)
 	hash := admin.fillShelf(meeting.SharedShelfID, meeting.ForLibrary, "rules")
-	admin.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	admin.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	reader := newSignedInDevice(t, r, servertest.Delegate)
 	reader.expectShelfAccess(true, meeting.SharedShelfID, hash, "rules")
 	newSignedInDevice(t, r, servertest.Screen).expectError("GET", "/v1/meetings/library", nil, http.StatusNotFound, protocol.CodeNotFound)
@@ -107,14 +127,24 @@ func TestSharedShelfFollowsAudiences(t *testing.T) { // [C18] [C41b] [H24a]
 	}
 	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{ID: "folder", Restricted: true})
 	reader.expectShelfAccess(false, meeting.SharedShelfID, hash, "rules")
-	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{ID: "folder", Restricted: true, Audience: []meeting.PersonID{servertest.Delegate}})
+	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{
+		ID:         "folder",
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Delegate},
+	})
 	reader.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "copy", Name: "a.pdf", Hash: hash})
 }
 
 func TestOnlyReadersCopyIssuedMinutesToTheirShelf(t *testing.T) { // [C18]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.approve(minutesRef, 1)
-	attach := meeting.AttachDocument{Item: "folder", Document: "minutes", Name: "a.pdf", Hash: f.issue(minutesRef, 1).LatestFile().Hash, Source: f.meetingID}
+	attach := meeting.AttachDocument{
+		Item:     "folder",
+		Document: "minutes",
+		Name:     "a.pdf",
+		Hash:     f.issue(minutesRef, 1).LatestFile().Hash,
+		Source:   f.meetingID,
+	}
 	guestShelf := meeting.PrivateShelfID(servertest.Guest)
 	memberShelf := meeting.PrivateShelfID(servertest.Delegate)
 	f.guest.fillShelf(guestShelf, meeting.ForPrivateLibrary, "guest")
@@ -132,7 +162,11 @@ func TestNoteListHasOnlyOwnNotesOnReadableDocuments(t *testing.T) { // [H24b]
 	stream := protocol.PrivateStream(meeting.SharedShelfID)
 	socket.sendCommand(stream, "c1", privateStrokeCommand(t, "folder", "file", "a", 3))
 	socket.sendCommand(stream, "c2", privateStrokeCommand(t, "folder", "file", "b", 3))
-	socket.sendCommand(stream, "c3", meeting.BookmarkPage{Item: "folder", PageRef: meeting.PageRef{Document: "file", Version: 1, Page: 1}, On: true})
+	socket.sendCommand(stream, "c3", meeting.BookmarkPage{
+		Item:    "folder",
+		PageRef: meeting.PageRef{Document: "file", Version: 1, Page: 1},
+		On:      true,
+	})
 	pagesOf := func(d *testDevice) (out []any) {
 		var list protocol.NoteList
 		d.callJSON("GET", "/v1/notes", nil, &list)

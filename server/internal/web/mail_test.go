@@ -42,7 +42,10 @@ func TestMailSettingsApplyAtOnceAndSurviveRestart(t *testing.T) { // [H34b]
 	status := d.callJSON("POST", "/v1/mail/test", protocol.MailTest{To: "an@hailam.gov.vn"}, &result)
 	sent := r.SMTPServer.Messages()
 	last := sent[len(sent)-1]
-	if status != http.StatusOK || result.Code != "" || last.To != "an@hailam.gov.vn" || !strings.Contains(last.Header.Get("From"), settings.From) {
+	if status != http.StatusOK ||
+		result.Code != "" ||
+		last.To != "an@hailam.gov.vn" ||
+		!strings.Contains(last.Header.Get("From"), settings.From) {
 		t.Errorf("test message: %d, %+v, %+v", status, result, last)
 	}
 	var after protocol.Invitations

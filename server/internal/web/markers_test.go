@@ -36,8 +36,11 @@ const (
 var (
 	secretaries  = []string{servertest.Secretary, meetingSecretary}
 	participants = append([]string{servertest.Chair, servertest.Delegate, servertest.Screen, nonParticipantProjector}, secretaries...)
-	staff        = append([]string{servertest.Chair, servertest.Delegate, servertest.Guest, nonParticipantAdmin, formerParticipant, pureAuditor,
-		officeLeader, unitAdmin}, secretaries...)
+	staff        = append(
+		[]string{servertest.Chair, servertest.Delegate, servertest.Guest, nonParticipantAdmin, formerParticipant, pureAuditor,
+			officeLeader, unitAdmin},
+		secretaries...,
+	)
 )
 
 // readersByMarker lists who may get each marker word. A word is "zz", a name from this table, and "zz".
@@ -52,9 +55,10 @@ var readersByMarker = map[string][]string{
 	"shelf":      {servertest.Delegate},
 	"note":       {servertest.Delegate},
 	"task":       {servertest.Secretary, servertest.Delegate},
-	"answer":     {servertest.Secretary, servertest.Delegate},                                       // the remark and the file of an answer to an open written poll
-	"colleague":  append([]string{pureAdmin, servertest.Screen, nonParticipantProjector}, staff...), // a name on the roster
-	"contact":    {servertest.Secretary, nonParticipantAdmin, pureAdmin},
+	// the remark and the file of an answer to an open written poll
+	"answer":    {servertest.Secretary, servertest.Delegate},
+	"colleague": append([]string{pureAdmin, servertest.Screen, nonParticipantProjector}, staff...), // a name on the roster
+	"contact":   {servertest.Secretary, nonParticipantAdmin, pureAdmin},
 }
 
 var markerPattern = regexp.MustCompile(`zz([a-z]+)zz`)
@@ -84,7 +88,13 @@ func newMarkerSweep(t *testing.T) *markerSweep {
 	for name, at := range map[string]requestTarget{"open": {testMeetingID, "open", ""}, "other": {testMeetingID, "other", ""},
 		"restricted": {testMeetingID, "closed", ""}, "draft": {"m2", "next", ""}} {
 		at.hash = secretary.upload("a.pdf", servertest.PDF(marked(name), 2)).Hash
-		secretary.runCommand(at.meeting, meeting.AttachDocument{Item: meeting.ItemID(at.item), Document: "marked", Title: marked(name), Hash: at.hash, Name: "a.pdf"})
+		secretary.runCommand(at.meeting, meeting.AttachDocument{
+			Item:     meeting.ItemID(at.item),
+			Document: "marked",
+			Title:    marked(name),
+			Hash:     at.hash,
+			Name:     "a.pdf",
+		})
 		s.targets = append(s.targets, at)
 	}
 	shelf := meeting.PrivateShelfID(servertest.Delegate)
@@ -107,7 +117,10 @@ func (s *markerSweep) addAnsweredPoll() {
 	delegate := s.devices[servertest.Delegate]
 	(&officialFixture{secretary: s.devices[servertest.Secretary]}).draftPoll("poll")
 	chair.runCommand("poll", meeting.SendConsultation{Submission: 1})
-	file := secretariat.AnswerFile{File: official.File{Hash: delegate.upload("a.pdf", servertest.PDF(marked("answer"), 2)).Hash}, Name: "a.pdf"}
+	file := secretariat.AnswerFile{
+		File: official.File{Hash: delegate.upload("a.pdf", servertest.PDF(marked("answer"), 2)).Hash},
+		Name: "a.pdf",
+	}
 	delegate.runCommand("poll", meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}, Remark: marked("answer")}}, File: file})
 	s.targets = append(s.targets, requestTarget{"poll", string(meeting.ConsultationItem), file.Hash})
 }
@@ -127,9 +140,16 @@ func (s *markerSweep) addAccounts() {
 		}
 	}
 	secretary := s.devices[servertest.Secretary]
-	secretary.expectStatus("PUT", protocol.SaveContact.With(roster.Contact{}, "colleague").Path, roster.Contact{Mail: "zzcontactzz@example.org"}, 200)
-	secretary.expectStatus("POST", protocol.ChangeOrg.With(org.Change{}).Path, org.Change{Units: []org.Unit{{ID: "u", Name: "Sở Nội vụ", Admins: []org.PersonID{unitAdmin}}},
-		Positions: []org.Position{{Person: "colleague", Unit: "u"}}}, 204)
+	secretary.expectStatus(
+		"PUT",
+		protocol.SaveContact.With(roster.Contact{}, "colleague").Path,
+		roster.Contact{Mail: "zzcontactzz@example.org"},
+		200,
+	)
+	secretary.expectStatus("POST", protocol.ChangeOrg.With(org.Change{}).Path, org.Change{
+		Units:     []org.Unit{{ID: "u", Name: "Sở Nội vụ", Admins: []org.PersonID{unitAdmin}}},
+		Positions: []org.Position{{Person: "colleague", Unit: "u"}},
+	}, 204)
 }
 
 // check fails if data has a marker that the role may not get, other than those excepted.
@@ -168,11 +188,13 @@ func (s *markerSweep) textOf(data []byte) string {
 
 // exceptedMarkers returns the markers that a route may give to a role beyond readersByMarker.
 func exceptedMarkers(route, role string) []string {
-	getsSignInPage := strings.HasSuffix(route, "/read/sign-in") || !strings.Contains(route, "/v1/") && (role == anonymousRole || role == removedPerson)
+	getsSignInPage := strings.HasSuffix(route, "/read/sign-in") ||
+		!strings.Contains(route, "/v1/") && (role == anonymousRole || role == removedPerson)
 	switch {
 	case route == protocol.GetRoom.Pattern(), getsSignInPage: // the default profile lists the names before sign-in [G1]
 		return []string{"colleague"}
-	case route == protocol.ReadAuditLog.Pattern() && slices.Contains([]string{servertest.Secretary, nonParticipantAdmin, pureAuditor}, role):
+	case route == protocol.ReadAuditLog.Pattern() &&
+		slices.Contains([]string{servertest.Secretary, nonParticipantAdmin, pureAuditor}, role):
 		return []string{"open", "other", "restricted", "draft", "shelf"} // auditors see the names of downloaded files [H71]
 	}
 	return nil

@@ -36,10 +36,18 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 	plan.Kind = meeting.Amendment
 	plan.Question = "Sửa Điều 1"
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: "a", Plan: plan})
-	h.chair.runCommand(testMeetingID, meeting.EnterManualTally{Item: "open", Vote: "a", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}})
+	h.chair.runCommand(testMeetingID, meeting.EnterManualTally{
+		Item:  "open",
+		Vote:  "a",
+		Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3},
+	})
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "a"})
 	adopted := replace("adopted")
-	h.chair.runCommand(testMeetingID, meeting.EnterManualTally{Item: "open", Vote: "v", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}})
+	h.chair.runCommand(testMeetingID, meeting.EnterManualTally{
+		Item:  "open",
+		Vote:  "v",
+		Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3},
+	})
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v"})
 	replace("afterwards")
 	h.secretary.expectError("PUT", "/v1/erasures/"+adopted, protocol.EraseFileRequest{Reason: "Thử", Places: 9},
@@ -53,7 +61,14 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 		t.Errorf("the archive has the adopted text %d times", n)
 	}
 	pack, _ := h.chair.export(packRequest)
-	wantTexts(t, runProgram(t, "pdftotext", "-layout", saveExport(t, pack), "-"), "bản 3, đã thông qua", "adopted", "!amended", "!afterwards")
+	wantTexts(
+		t,
+		runProgram(t, "pdftotext", "-layout", saveExport(t, pack), "-"),
+		"bản 3, đã thông qua",
+		"adopted",
+		"!amended",
+		"!afterwards",
+	)
 }
 
 func TestAnnulledSecretVoteCanStillBeVerified(t *testing.T) { // [Q20]
@@ -80,12 +95,23 @@ func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
 		}
 	}
 	assign := func(id task.ID, item meeting.ItemID) task.Assign {
-		return task.Assign{Ref: task.Ref{Task: id}, Description: "Việc " + string(id), Due: "2040-01-31",
-			Assignee: task.Party{Person: servertest.Secretary}, Source: task.Source{Meeting: testMeetingID, Item: item}}
+		return task.Assign{
+			Ref:         task.Ref{Task: id},
+			Description: "Việc " + string(id),
+			Due:         "2040-01-31",
+			Assignee:    task.Party{Person: servertest.Secretary},
+			Source:      task.Source{Meeting: testMeetingID, Item: item},
+		}
 	}
 	public := assign("public", "open")
 	mistake := assign("mistake", "open")
-	send(public, mistake, assign("restricted", "closed"), task.Withdraw{Ref: mistake.Ref, Text: "Nhầm"}, task.SetDue{Ref: public.Ref, Due: "2040-02-15"})
+	send(
+		public,
+		mistake,
+		assign("restricted", "closed"),
+		task.Withdraw{Ref: mistake.Ref, Text: "Nhầm"},
+		task.SetDue{Ref: public.Ref, Due: "2040-02-15"},
+	)
 	wantTexts(t, f.chair.wordText(t, "/v1/tasks?format=docx"), "Việc public", "!Việc restricted", "không gồm 1 việc")
 	ref := meeting.OfficialRef{Type: official.Notice}
 	f.approve(ref, 1)

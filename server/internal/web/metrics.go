@@ -21,19 +21,23 @@ type httpMetrics struct {
 func newHTTPMetrics(reg prometheus.Registerer, sockets func() int) httpMetrics {
 	m := httpMetrics{
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "phonghop_http_requests_total", Help: "HTTP requests answered.",
+			Name: "phonghop_http_requests_total",
+			Help: "HTTP requests answered.",
 		}, []string{"route", "status"}),
 		duration: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "phonghop_http_seconds", Help: "Time until an HTTP request was answered, sockets not counted.",
+			Name:    "phonghop_http_seconds",
+			Help:    "Time until an HTTP request was answered, sockets not counted.",
 			Buckets: []float64{.001, .005, .02, .1, .5, 2, 10, 60},
 		}, []string{"route"}),
 		panics: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "phonghop_http_panics_total", Help: "Requests that failed by a mistake in the program.",
+			Name: "phonghop_http_panics_total",
+			Help: "Requests that failed by a mistake in the program.",
 		}),
 	}
 	if reg != nil {
 		reg.MustRegister(m.requests, m.duration, m.panics, prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-			Name: "phonghop_sockets", Help: "Sockets open now.",
+			Name: "phonghop_sockets",
+			Help: "Sockets open now.",
 		}, func() float64 { return float64(sockets()) }))
 	}
 	return m

@@ -18,7 +18,10 @@ func withSecurityHeaders(next http.Handler, plainHTTPEnabled bool) http.Handler 
 		header.Set("X-Frame-Options", "DENY")
 		header.Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'")
 		header.Set("Cross-Origin-Resource-Policy", "same-origin")
-		header.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=(), payment=(), usb=(), screen-wake-lock=(self), fullscreen=(self)")
+		header.Set(
+			"Permissions-Policy",
+			"camera=(), microphone=(), geolocation=(), payment=(), usb=(), screen-wake-lock=(self), fullscreen=(self)",
+		)
 		if !httpx.IsPlainHTTP(r) {
 			header.Set("Cross-Origin-Opener-Policy", "same-origin")
 			if !plainHTTPEnabled { // HSTS applies to all ports of the host

@@ -187,7 +187,9 @@ func TestNoScriptPageFollowsPresenter(t *testing.T) {
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	item := meeting.ItemID("open")
 	for _, c := range []meeting.Command{
-		meeting.OpenSitting{}, meeting.SetItemState{Item: item, To: meeting.Running}, meeting.GivePresenter{Item: item, To: servertest.Chair},
+		meeting.OpenSitting{},
+		meeting.SetItemState{Item: item, To: meeting.Running},
+		meeting.GivePresenter{Item: item, To: servertest.Chair},
 		meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: 20}},
 	} {
 		chair.runCommand(testMeetingID, c)
@@ -209,7 +211,12 @@ func TestNoScriptReaderChecksInDuringAVote(t *testing.T) { // [C20]
 		t.Fatalf("no request to check in: %s", page)
 	}
 	b.send(path+"/check-in?sitting=1", url.Values{}, b.baseURL)
-	h.secretary.runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v", Person: "voter-00", Ballot: poll.Ballot{Marks: []int{0}}})
+	h.secretary.runCommand(testMeetingID, meeting.CastVote{
+		Item:   "open",
+		Vote:   "v",
+		Person: "voter-00",
+		Ballot: poll.Ballot{Marks: []int{0}},
+	})
 }
 
 func TestNoScriptFormsRejectCrossSite(t *testing.T) {
@@ -250,11 +257,17 @@ func TestPagesHaveStrictCSP(t *testing.T) {
 			if !strings.Contains(policy, "style-src 'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'") {
 				t.Errorf("%s: the policy does not name the page's style: %s", path, policy)
 			}
-			if strings.Contains(policy, "unsafe") || strings.Contains(policy, "script-src") || !strings.Contains(policy, "default-src 'none'") ||
-				!strings.Contains(policy, "frame-ancestors 'none'") || !strings.Contains(policy, "base-uri 'none'") {
+			if strings.Contains(policy, "unsafe") ||
+				strings.Contains(policy, "script-src") ||
+				!strings.Contains(policy, "default-src 'none'") ||
+				!strings.Contains(policy, "frame-ancestors 'none'") ||
+				!strings.Contains(policy, "base-uri 'none'") {
 				t.Errorf("%s: policy %s", path, policy)
 			}
-			if strings.Contains(page, "<script") || strings.Contains(page, " style=") || strings.Contains(page, "ZgotmplZ") || strings.Contains(page, "<no value>") {
+			if strings.Contains(page, "<script") ||
+				strings.Contains(page, " style=") ||
+				strings.Contains(page, "ZgotmplZ") ||
+				strings.Contains(page, "<no value>") {
 				t.Errorf("%s: %s", path, page)
 			}
 			if path == "/help" && agent != "" && strings.Index(page, `id="ipad"`) > strings.Index(page, `id="android"`) {
@@ -267,7 +280,10 @@ func TestPagesHaveStrictCSP(t *testing.T) {
 func TestSecurityHeaders(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Delegate)
-	for _, path := range []string{"/healthz", "/v1/room", "/v1/me", "/v1/nothing", "/join", "/help", "/read", "/authority.pem", "/metrics", "/client/nothing.js"} {
+	for _, path := range []string{
+		"/healthz", "/v1/room", "/v1/me", "/v1/nothing", "/join", "/help", "/read", "/authority.pem", "/metrics",
+		"/client/nothing.js",
+	} {
 		resp := d.do("GET", path, nil, nil)
 		_ = resp.Body.Close()
 		for name, want := range map[string]string{
@@ -280,7 +296,9 @@ func TestSecurityHeaders(t *testing.T) {
 			}
 		}
 		policy := resp.Header.Get("Content-Security-Policy")
-		if !strings.Contains(policy, "default-src 'none'") || !strings.Contains(policy, "frame-ancestors 'none'") || strings.Contains(policy, "unsafe-inline") {
+		if !strings.Contains(policy, "default-src 'none'") ||
+			!strings.Contains(policy, "frame-ancestors 'none'") ||
+			strings.Contains(policy, "unsafe-inline") {
 			t.Errorf("%s: policy %q", path, policy)
 		}
 		if p := resp.Header.Get("Permissions-Policy"); !strings.Contains(p, "camera=()") || !strings.Contains(p, "microphone=()") {

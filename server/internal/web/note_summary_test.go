@@ -34,7 +34,11 @@ func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
 			d.makeConfidential(hash, meeting.Handling{Watermark: true})
 		}, []string{speech}},
 		"restricted": {func(d *testDevice, _ string) {
-			d.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary}})
+			d.runCommand(testMeetingID, meeting.SetAudience{
+				ID:         "open",
+				Restricted: true,
+				Audience:   []meeting.PersonID{servertest.Secretary},
+			})
 		}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -50,7 +54,10 @@ func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
 				socket.sendCommand(stream, s.ID, meeting.AddStroke{Item: "open", Document: "d3", Stroke: s})
 			}
 			socket.sendCommand(stream, "note", privateStrokeCommand(t, "open", "d3", "n", 1))
-			socket.sendCommand(stream, "speech", meeting.SetSpeakingNote{Item: "open", Text: speech + "\nភាសាខ្មែរ 😀 " + strings.Repeat("W", 99)})
+			socket.sendCommand(stream, "speech", meeting.SetSpeakingNote{
+				Item: "open",
+				Text: speech + "\nភាសាខ្មែរ 😀 " + strings.Repeat("W", 99),
+			})
 			c.change(secretary, hash)
 			path := protocol.GetNoteSummary.At(testMeetingID).Path
 			own := pdfText(t, "notes "+name, reader.getPDF(path))

@@ -23,7 +23,12 @@ func privateStrokeCommand(t testing.TB, item, document, id string, page int) mee
 		t.Fatal(err)
 	}
 	return meeting.AddStroke{Item: meeting.ItemID(item), Document: meeting.DocumentID(document), Stroke: ink.Stroke{
-		ID: id, Page: page, Version: 1, Tool: ink.Note, Ink: packed, Text: "bí mật " + id,
+		ID:      id,
+		Page:    page,
+		Version: 1,
+		Tool:    ink.Note,
+		Ink:     packed,
+		Text:    "bí mật " + id,
 	}}
 }
 
@@ -60,7 +65,9 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	decodeNotesFromMessage(t, first.readUntil(protocol.TypeStream))
 	at := second.readUntil(protocol.TypeStream)
 	done := first.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2))
-	if len(done.PositionsAfterCommand) != 1 || done.PositionsAfterCommand[0].Stream != notesStream || done.PositionsAfterCommand[0].Seq != 1 {
+	if len(done.PositionsAfterCommand) != 1 ||
+		done.PositionsAfterCommand[0].Stream != notesStream ||
+		done.PositionsAfterCommand[0].Seq != 1 {
 		t.Fatalf("%+v", done)
 	}
 	e := second.readUntil(protocol.TypeEvent)
@@ -75,7 +82,12 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	if len(m.Events) != 1 && len(m.Snapshot) == 0 || m.Seq != 2 || m.Epoch != at.Epoch {
 		t.Errorf("resumed: %+v", m)
 	}
-	if done := again.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2)); done.Type != protocol.TypeCommandDone || len(done.PositionsAfterCommand) != 0 {
+	if done := again.sendCommand(
+		notesStream,
+		"k1",
+		privateStrokeCommand(t, "open", "d1", "s1", 2),
+	); done.Type != protocol.TypeCommandDone ||
+		len(done.PositionsAfterCommand) != 0 {
 		t.Errorf("the same stroke from another device: %+v", done)
 	}
 	fresh := d.connect(protocol.Position{Stream: notesStream})
@@ -102,8 +114,16 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 			d.callJSON("GET", path, nil, &body)
 			seen.Write(body)
 		}
-		streams := []string{notesStream, "private_notes/" + servertest.Delegate, "private_notes/" + testMeetingID + "/" + servertest.Delegate, "person",
-			"room", "meeting/" + testMeetingID, "item/" + testMeetingID + "/open", "ink/" + testMeetingID + "/open/d1"}
+		streams := []string{
+			notesStream,
+			"private_notes/" + servertest.Delegate,
+			"private_notes/" + testMeetingID + "/" + servertest.Delegate,
+			"person",
+			"room",
+			"meeting/" + testMeetingID,
+			"item/" + testMeetingID + "/open",
+			"ink/" + testMeetingID + "/open/d1",
+		}
 		var all []protocol.Position
 		for _, s := range streams {
 			all = append(all, protocol.Position{Stream: s})
@@ -145,8 +165,12 @@ func TestInvalidNoteCommandsAreRefused(t *testing.T) {
 		"no such meeting":   {"private_notes/none", privateStrokeCommand(t, "open", "d1", "s1", 1), protocol.CodeNotFound},
 		"a restricted item": {notesStream, privateStrokeCommand(t, "closed", "d2", "s1", 99), ""}, // the page count is not revealed
 		"an unknown item":   {notesStream, privateStrokeCommand(t, "none", "d2", "s2", 99), ""},
-		"the shared layer":  {"ink/" + testMeetingID + "/open/d1", privateStrokeCommand(t, "open", "d1", "s1", 1), string(meeting.BadState)},
-		"invalid item ID":   {notesStream, privateStrokeCommand(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
+		"the shared layer": {
+			"ink/" + testMeetingID + "/open/d1",
+			privateStrokeCommand(t, "open", "d1", "s1", 1),
+			string(meeting.BadState),
+		},
+		"invalid item ID": {notesStream, privateStrokeCommand(t, "../x", "d2", "s1", 1), protocol.CodeInvalid},
 	} {
 		m := s.sendCommand(c.stream, strings.ReplaceAll(name, " ", "-"), c.cmd)
 		if m.Code != c.code {
@@ -172,7 +196,10 @@ func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	if m := s.sendCommand(notesStream, "k2", privateStrokeCommand(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeCommandDone {
 		t.Errorf("note after removal from the meeting: got %+v, want done", m)
 	}
-	if s := decodeNotesFromMessage(t, d.connect(protocol.Position{Stream: notesStream}).readUntil(protocol.TypeStream)); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
+	if s := decodeNotesFromMessage(
+		t,
+		d.connect(protocol.Position{Stream: notesStream}).readUntil(protocol.TypeStream),
+	); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Error("the notes are gone")
 	}
 	s.send(protocol.Message{Type: protocol.TypeUnsubscribe, StreamPositions: []protocol.Position{{Stream: notesStream}}})

@@ -69,8 +69,12 @@ func TestEditGeneratedDocument(t *testing.T) {
 	other := newSignedInDevice(t, r, servertest.Delegate)
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	d.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 1"}})
-	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
-	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}},
+	})
+	d.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	d.runCommand(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	d.runCommand(testMeetingID, meeting.Publish{})
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
@@ -80,7 +84,9 @@ func TestEditGeneratedDocument(t *testing.T) {
 	second := &reportEditor{testDevice: other, path: first.path}
 	first.load()
 	second.load()
-	if !first.current.MayEdit || first.passage(place).Text != "Địa điểm: Phòng số 1." || first.passage(heading).Text != "Nội dung 1. Báo cáo" {
+	if !first.current.MayEdit ||
+		first.passage(place).Text != "Địa điểm: Phòng số 1." ||
+		first.passage(heading).Text != "Nội dung 1. Báo cáo" {
 		t.Fatalf("the text: %+v", first.current)
 	}
 	// Sending the same edit twice has the same effect as sending it once. An edit based on an outdated version of the
@@ -106,11 +112,18 @@ func TestEditGeneratedDocument(t *testing.T) {
 		t.Errorf("unknown passage: status = %d, want 404", status)
 	}
 	text := first.exportedXML()
-	if !strings.Contains(text, "Phòng khánh tiết") || strings.Contains(text, "Phòng số 1") || !strings.Contains(text, "Thống nhất.") || !strings.Contains(text, "Đoạn thêm.") {
+	if !strings.Contains(text, "Phòng khánh tiết") ||
+		strings.Contains(text, "Phòng số 1") ||
+		!strings.Contains(text, "Thống nhất.") ||
+		!strings.Contains(text, "Đoạn thêm.") {
 		t.Error("exported file does not match the edits")
 	}
 	// When the meeting changes, unedited passages are updated and edited ones are flagged.
-	d.runCommand(testMeetingID, meeting.ChangeItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo quý IV"}})
+	d.runCommand(testMeetingID, meeting.ChangeItem{
+		ID:      "a",
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: "Báo cáo quý IV"},
+	})
 	d.runCommand(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính."})
 	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "a", To: meeting.Done})
 	d.runCommand(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Phòng số 2"}})
@@ -119,7 +132,10 @@ func TestEditGeneratedDocument(t *testing.T) {
 	if !p.SourceChanged || p.GeneratedText != "Địa điểm: Phòng số 2." || p.Text != "Địa điểm: Phòng khánh tiết." {
 		t.Errorf("the changed place: %+v", p)
 	}
-	if first.passage(heading).Text != "Nội dung 1. Báo cáo quý IV" || first.passage(own).Text != "Đoạn thêm." || len(first.current.PassagesWithDeletedSource) != 1 || first.current.PassagesWithDeletedSource[0].Text != "Thống nhất." {
+	if first.passage(heading).Text != "Nội dung 1. Báo cáo quý IV" ||
+		first.passage(own).Text != "Đoạn thêm." ||
+		len(first.current.PassagesWithDeletedSource) != 1 ||
+		first.current.PassagesWithDeletedSource[0].Text != "Thống nhất." {
 		t.Errorf("after the meeting went on: %+v", first.current)
 	}
 	var next protocol.OfficialText
@@ -133,6 +149,12 @@ func TestEditGeneratedDocument(t *testing.T) {
 	if first.passage(place).Text != "Địa điểm: Phòng số 2." || len(next.PassagesWithDeletedSource) > 0 {
 		t.Errorf("taken back: %+v", next)
 	}
-	chair.expectError("PUT", first.path, protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Text: "x"}, http.StatusForbidden, protocol.CodeNotAllowed)
+	chair.expectError(
+		"PUT",
+		first.path,
+		protocol.PassageChange{ID: place, ETag: first.passage(place).ETag, Text: "x"},
+		http.StatusForbidden,
+		protocol.CodeNotAllowed,
+	)
 	d.expectError("GET", strings.Replace(first.path, "minutes", "x", 1), nil, http.StatusNotFound, protocol.CodeNotFound)
 }

@@ -22,7 +22,9 @@ func TestOnlyInvitationIsGeneratedBeforeMeetingStarts(t *testing.T) { // [H31]
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	d.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
-	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	d.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}},
+	})
 	d.runCommand(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	d.runCommand(testMeetingID, meeting.Publish{})
 	path := "/v1/meetings/" + testMeetingID + "/reports/"
@@ -65,11 +67,20 @@ func checkFileNames(t *testing.T, d *testDevice, path string) {
 	d.callJSON("GET", path+"minutes/text", nil, &text)
 	for _, p := range text.Passages {
 		if p.ID == "number" {
-			d.callJSON("PUT", path+"minutes/text", protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "07/BB-UBND"}, &protocol.OfficialText{})
+			d.callJSON(
+				"PUT",
+				path+"minutes/text",
+				protocol.PassageChange{ID: p.ID, ETag: p.ETag, Text: "07/BB-UBND"},
+				&protocol.OfficialText{},
+			)
 		}
 	}
-	for name, want := range map[string]string{"minutes.pdf": `bien-ban_07-BB-UBND_20\d\d-\d\d-\d\d\.pdf`, "minutes.docx?item=a": `bien-ban-noi-dung-1_20[\d-]+\.docx`,
-		"invitation.docx": `giay-moi(_20[\d-]+)?\.docx`, "../attendance?format=xlsx": `danh-sach-diem-danh_20[\d-]+\.xlsx`} {
+	for name, want := range map[string]string{
+		"minutes.pdf":               `bien-ban_07-BB-UBND_20\d\d-\d\d-\d\d\.pdf`,
+		"minutes.docx?item=a":       `bien-ban-noi-dung-1_20[\d-]+\.docx`,
+		"invitation.docx":           `giay-moi(_20[\d-]+)?\.docx`,
+		"../attendance?format=xlsx": `danh-sach-diem-danh_20[\d-]+\.xlsx`,
+	} {
 		resp := d.do("GET", strings.Replace(path+name, "reports/../", "", 1), nil, nil)
 		_ = resp.Body.Close()
 		if got := resp.Header.Get("Content-Disposition"); !regexp.MustCompile("''" + want + "$").MatchString(got) {
@@ -102,10 +113,12 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	if status, text := saveTemplate("Không có gì"); status != http.StatusBadRequest || !strings.Contains(text, protocol.CodeInvalid) {
 		t.Errorf("a file without fields: %d, %s", status, text)
 	}
-	if status, text := saveTemplate("{{số}} {{địa chỉ}}"); status != http.StatusBadRequest || !strings.Contains(text, `"template: {{địa chỉ}}"`) {
+	if status, text := saveTemplate("{{số}} {{địa chỉ}}"); status != http.StatusBadRequest ||
+		!strings.Contains(text, `"template: {{địa chỉ}}"`) {
 		t.Errorf("a file with an unknown field: %d, %s", status, text)
 	}
-	if status, text := saveTemplate("{{số}} {{tới dự}}"); status != http.StatusBadRequest || !strings.Contains(text, `"template: {{tới dự}}"`) {
+	if status, text := saveTemplate("{{số}} {{tới dự}}"); status != http.StatusBadRequest ||
+		!strings.Contains(text, `"template: {{tới dự}}"`) {
 		t.Errorf("a file with a field of the invitation: %d, %s", status, text)
 	}
 	_, text := d.readResponse("PUT", "/v1/templates/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`))
@@ -114,7 +127,10 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	}
 	var all protocol.OfficialTemplates
 	d.callJSON("GET", "/v1/templates", nil, &all)
-	if len(all.Templates) != 1 || all.Templates[0].ReportKind != protocol.DraftMinutes || all.Templates[0].Name != "Mẫu.docx" || all.Templates[0].UploaderName == "" {
+	if len(all.Templates) != 1 ||
+		all.Templates[0].ReportKind != protocol.DraftMinutes ||
+		all.Templates[0].Name != "Mẫu.docx" ||
+		all.Templates[0].UploaderName == "" {
 		t.Errorf("the templates: %+v", all)
 	}
 	status, data := d.readResponse("GET", path+"minutes.docx?custom_template", nil)

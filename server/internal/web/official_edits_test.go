@@ -28,7 +28,9 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	r := servertest.New(t)
 	d := setUpInvitations(t, r)
 	other := newSignedInDevice(t, r, servertest.Delegate)
-	d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	d.runCommand(testMeetingID, meeting.Publish{})
 	invitation := newEditor(d, "invitation")
 	invitation.mustWrite("programme/item a/text.0", "1. Xem xét việc của ông Y.")
@@ -39,7 +41,11 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	minutes.mustWrite("item a/subheading.0", "Nội dung 1. Việc của ông Y")
 	minutes.mustWrite("item a/outcome/text.0", "Đồng ý với ông Y.")
 
-	d.runCommand(testMeetingID, meeting.SetAudience{ID: "a", Restricted: true, Audience: []meeting.PersonID{servertest.Secretary, servertest.Chair}})
+	d.runCommand(testMeetingID, meeting.SetAudience{
+		ID:         "a",
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Secretary, servertest.Chair},
+	})
 	for name, e := range map[string]*reportEditor{"invitation": invitation, "minutes": minutes} {
 		if strings.Contains(e.exportedXML(), "ông Y") {
 			t.Errorf("public %s contains the restricted edit", name)

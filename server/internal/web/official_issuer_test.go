@@ -21,8 +21,13 @@ import (
 )
 
 func signedBy(who roster.PersonID, to ...org.Recipient) org.Issuing {
-	return org.Issuing{Issuer: official.CommitteeUnit, Symbol: "TB-UBND", Signer: who, Recipients: to,
-		Capacity: []org.CapacityLine{{Authority: org.ByOrder, Title: "Chủ tịch"}, {Title: "Chánh Văn phòng"}}}
+	return org.Issuing{
+		Issuer:     official.CommitteeUnit,
+		Symbol:     "TB-UBND",
+		Signer:     who,
+		Recipients: to,
+		Capacity:   []org.CapacityLine{{Authority: org.ByOrder, Title: "Chủ tịch"}, {Title: "Chánh Văn phòng"}},
+	}
 }
 
 func (f *officialFixture) configure(ref meeting.OfficialRef, settings official.Settings) {
@@ -42,10 +47,19 @@ func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (sessio
 	}
 	f.secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: "Kỳ họp cuối năm", Place: "Hội trường", Body: body}})
 	for _, item := range []meeting.ItemID{"i0", "i1", "i2"} {
-		f.secretary.runCommand(id, meeting.AddItem{ID: item, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Việc " + string(item)}})
+		f.secretary.runCommand(id, meeting.AddItem{
+			ID:      item,
+			Type:    meeting.ItemDecide,
+			Details: meeting.ItemDetails{Title: "Việc " + string(item)},
+		})
 	}
-	f.secretary.runCommand(id, meeting.AttachDocument{Item: "i2", Document: "d", Title: "Về đầu tư công", Name: "a.pdf",
-		Hash: f.secretary.upload("a.pdf", pdf.Bytes()).Hash})
+	f.secretary.runCommand(id, meeting.AttachDocument{
+		Item:     "i2",
+		Document: "d",
+		Title:    "Về đầu tư công",
+		Name:     "a.pdf",
+		Hash:     f.secretary.upload("a.pdf", pdf.Bytes()).Hash,
+	})
 	f.secretary.runCommand(id, meeting.Publish{})
 	chair.runCommand(id, meeting.OpenSitting{})
 	for n, question := range []string{"Thông qua chương trình kỳ họp", "Thông qua dự toán ngân sách năm 2027", "Thông qua dự thảo"} {
@@ -59,9 +73,14 @@ func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (sessio
 		case 2:
 			plan.About.Document = "d"
 		}
-		for _, c := range []meeting.Command{meeting.SetItemState{Item: item, To: meeting.Running}, meeting.PrepareVote{Item: item, Vote: "v", Plan: plan},
-			meeting.OpenVote{Item: item, Vote: "v"}, meeting.CastVote{Item: item, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}},
-			meeting.CloseVote{Item: item, Vote: "v"}, meeting.AnnounceVote{Item: item, Vote: "v"}} {
+		for _, c := range []meeting.Command{
+			meeting.SetItemState{Item: item, To: meeting.Running},
+			meeting.PrepareVote{Item: item, Vote: "v", Plan: plan},
+			meeting.OpenVote{Item: item, Vote: "v"},
+			meeting.CastVote{Item: item, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}},
+			meeting.CloseVote{Item: item, Vote: "v"},
+			meeting.AnnounceVote{Item: item, Vote: "v"},
+		} {
 			chair.runCommand(id, c)
 		}
 	}

@@ -55,7 +55,12 @@ func TestDraftPagesShowAnOwnText(t *testing.T) { // [O18]
 	f := newOfficialFixture(t, servertest.New(t))
 	own := f.secretary.upload("own.pdf", servertest.PDF("Biên bản tự soạn", 3))
 	settings := official.Settings{Source: official.File{Hash: own.Hash}}
-	f.secretary.expectStatus("PUT", f.path(minutesRef, "/settings"), protocol.ConfigureOfficial{Version: 1, Settings: settings}, http.StatusOK)
+	f.secretary.expectStatus(
+		"PUT",
+		f.path(minutesRef, "/settings"),
+		protocol.ConfigureOfficial{Version: 1, Settings: settings},
+		http.StatusOK,
+	)
 	for query, hasImage := range map[string]bool{"&page=3&width=440": true, "&page=4&width=440": false} {
 		got, status := f.draftPage(f.secretary, minutesRef, query)
 		if status != http.StatusOK || got.Pages != 3 || len(got.Image) > 0 != hasImage {

@@ -60,7 +60,8 @@ func TestFrozenFilesStateNothingFalseOrPrivate(t *testing.T) { // [O2] [O5]
 			t.Errorf("%s has no blank date: %s", kind, text[kind])
 		}
 	}
-	if !strings.Contains(text[official.AttendanceList], "Vắng có lý do") || !strings.Contains(text[official.Minutes], "Hải Lam, ngày tháng năm") {
+	if !strings.Contains(text[official.AttendanceList], "Vắng có lý do") ||
+		!strings.Contains(text[official.Minutes], "Hải Lam, ngày tháng năm") {
 		t.Errorf("the excuse or the recorded place is missing: %v", text)
 	}
 	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Ghi nhầm"})
@@ -197,7 +198,8 @@ func TestRestrictedMinutesReachOnlyTheirAudience(t *testing.T) { // [O8] [O9] [O
 	var list protocol.Meetings
 	f.delegate.callJSON("GET", "/v1/meetings/"+testMeetingID, nil, &view)
 	f.delegate.callJSON("GET", "/v1/meetings", nil, &list)
-	if slices.ContainsFunc(view.Streams, func(s protocol.StreamView) bool { return bytes.Contains(s.Snapshot, []byte(`"official"`)) }) || !list.Meetings[0].OfficialAt.IsZero() {
+	if slices.ContainsFunc(view.Streams, func(s protocol.StreamView) bool { return bytes.Contains(s.Snapshot, []byte(`"official"`)) }) ||
+		!list.Meetings[0].OfficialAt.IsZero() {
 		t.Error("the delegate learns of the minutes")
 	}
 
@@ -253,7 +255,9 @@ func TestIssuedInvitationIsTheOnlyEmailOfAnInvitee(t *testing.T) { // [O8]
 	if status.Due != 0 {
 		t.Errorf("%d invitations are still due", status.Due)
 	}
-	sent := slices.DeleteFunc(f.status(f.secretary, invitationRef).Addressees, func(a protocol.Addressee) bool { return a.Email != protocol.EmailSent })
+	sent := slices.DeleteFunc(f.status(f.secretary, invitationRef).Addressees, func(a protocol.Addressee) bool {
+		return a.Email != protocol.EmailSent
+	})
 	if len(sent) != 3 {
 		t.Errorf("the document's status has the e-mails %v", sent)
 	}

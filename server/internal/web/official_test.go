@@ -57,7 +57,9 @@ func (f officialFixture) withAnotherMeeting(id string) *officialFixture {
 	f.meetingID = id
 	f.secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: "Phiên họp " + id, Place: "Hội trường"}})
 	f.secretary.runCommand(id, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	f.secretary.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+	f.secretary.runCommand(id, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
+	})
 	f.secretary.runCommand(id, meeting.Publish{})
 	f.chair.runCommand(id, meeting.OpenSitting{})
 	f.chair.runCommand(id, meeting.Close{})
@@ -220,7 +222,8 @@ func TestMinutesFromDraftToIssuedOnPaper(t *testing.T) { // [O4] [O5] [O7] [O9]
 	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
 	wantSteps("scan", "wait", "", "")
 	f.secretary.expectError("POST", f.path(minutesRef, "/issue"), protocol.IssueOfficial{Version: 1, Hash: v.File.Hash}, 409, "bad_state")
-	f.secretary.expectError("POST", f.path(minutesRef, "/scan"), protocol.OfficialFile{Version: 1, Hash: v.File.Hash}, 404, "not_found") // not her upload
+	// not her upload
+	f.secretary.expectError("POST", f.path(minutesRef, "/scan"), protocol.OfficialFile{Version: 1, Hash: v.File.Hash}, 404, "not_found")
 	f.step(f.secretary, minutesRef, "/scan", scan)
 	wantSteps("issue", "wait", "", "")
 	f.wantReaders(minutesRef, scan.Hash, "chair secretary")
@@ -275,7 +278,12 @@ func TestCommentsAndReasonsStayPrivate(t *testing.T) { // [O3] [O4] [O10]
 	v := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1, CommentsUntil: f.room.Now().Add(time.Hour)})
 	f.wantReaders(minutesRef, v.File.Hash, "chair delegate secretary")
 	f.delegate.runCommand(testMeetingID, meeting.CommentOnOfficial{OfficialRef: minutesRef, Version: 1, ID: "k", Text: "private comment"})
-	f.chair.runCommand(testMeetingID, meeting.ReturnOfficial{OfficialRef: minutesRef, Version: 1, Hash: v.File.Hash, Reason: "private reason"})
+	f.chair.runCommand(testMeetingID, meeting.ReturnOfficial{
+		OfficialRef: minutesRef,
+		Version:     1,
+		Hash:        v.File.Hash,
+		Reason:      "private reason",
+	})
 	f.wantReaders(minutesRef, v.File.Hash, "chair secretary")
 	for d, want := range map[*testDevice]int{f.secretary: 2, f.chair: 2, f.delegate: 1, f.guest: 0} {
 		if got := f.status(d, minutesRef).Remarks; len(got) != want {
@@ -283,7 +291,9 @@ func TestCommentsAndReasonsStayPrivate(t *testing.T) { // [O3] [O4] [O10]
 		}
 		var view protocol.MeetingView
 		d.callJSON("GET", "/v1/meetings/"+testMeetingID, nil, &view)
-		has := slices.ContainsFunc(view.Streams, func(s protocol.StreamView) bool { return strings.Contains(string(s.Snapshot), "private ") })
+		has := slices.ContainsFunc(view.Streams, func(s protocol.StreamView) bool {
+			return strings.Contains(string(s.Snapshot), "private ")
+		})
 		if has != (d == f.secretary) {
 			t.Errorf("a stream has the remarks: %t", has)
 		}
@@ -292,8 +302,22 @@ func TestCommentsAndReasonsStayPrivate(t *testing.T) { // [O3] [O4] [O10]
 
 func TestClientsCannotSendTheServersFacts(t *testing.T) { // [O4]
 	f := newOfficialFixture(t, servertest.New(t))
-	for n, c := range []meeting.Command{meeting.ConfigureOfficial{}, meeting.SubmitOfficial{}, meeting.ApproveOfficial{}, meeting.SignOfficial{}, meeting.AttachOfficialScan{}, meeting.NumberOfficial{}, meeting.IssueOfficial{}} {
-		f.secretary.expectError("POST", "/v1/meetings/"+testMeetingID+"/commands", protocol.CommandRequest{Client: "forger", Command: commandID(n), Body: encodeCommand(t, c)}, 400, "unknown_kind")
+	for n, c := range []meeting.Command{
+		meeting.ConfigureOfficial{},
+		meeting.SubmitOfficial{},
+		meeting.ApproveOfficial{},
+		meeting.SignOfficial{},
+		meeting.AttachOfficialScan{},
+		meeting.NumberOfficial{},
+		meeting.IssueOfficial{},
+	} {
+		f.secretary.expectError(
+			"POST",
+			"/v1/meetings/"+testMeetingID+"/commands",
+			protocol.CommandRequest{Client: "forger", Command: commandID(n), Body: encodeCommand(t, c)},
+			400,
+			"unknown_kind",
+		)
 	}
 }
 
@@ -405,12 +429,17 @@ func TestApprovalIsPreparedAgainAfterAConcurrentChange(t *testing.T) { // [O5]
 	f := newOfficialFixture(t, servertest.New(t))
 	v := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 	digest := v.TextDigest
-	err := f.room.Services().Registry.ExecuteTrustedIfUnchanged(t.Context(), testMeetingID, servertest.Chair, func() (meeting.Command, error) {
-		cmd := meeting.ApproveOfficial{OfficialRef: minutesRef, Version: 1, Hash: v.File.Hash, TextDigest: digest}
-		f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Khác"}) // no effect the second time
-		digest = "changed"
-		return cmd, nil
-	})
+	err := f.room.Services().Registry.ExecuteTrustedIfUnchanged(
+		t.Context(),
+		testMeetingID,
+		servertest.Chair,
+		func() (meeting.Command, error) {
+			cmd := meeting.ApproveOfficial{OfficialRef: minutesRef, Version: 1, Hash: v.File.Hash, TextDigest: digest}
+			f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Khác"}) // no effect the second time
+			digest = "changed"
+			return cmd, nil
+		},
+	)
 	var refusal *meeting.Refusal
 	if !errors.As(err, &refusal) || refusal.Code != meeting.ChangedSinceRead {
 		t.Errorf("error %v", err)

@@ -59,7 +59,12 @@ func TestOnlyAConfirmedCertificateSigns(t *testing.T) { // [O11] [U13]
 	f.wantSigned("only the name", f.signWithKey(f.chair, official.ChairSigner, renewed), protocol.CodeCertificateUnbound, "")
 	f.delegate.expectStatus("PUT", path, proposal(f.chair), http.StatusForbidden)
 	f.chair.expectStatus("PUT", path, proposal(f.chair), http.StatusOK)
-	f.chair.expectStatus("PUT", path, roster.SetCertificate{Fingerprint: roster.FingerprintOf(chairKey.Certificate.Raw), Person: servertest.Chair, Revoked: true}, http.StatusOK)
+	f.chair.expectStatus(
+		"PUT",
+		path,
+		roster.SetCertificate{Fingerprint: roster.FingerprintOf(chairKey.Certificate.Raw), Person: servertest.Chair, Revoked: true},
+		http.StatusOK,
+	)
 	f.wantSigned("revoked", f.signWithKey(f.chair, official.ChairSigner, chairKey), protocol.CodeCertificateWithdrawn, "")
 	f.wantSigned("confirmed", f.signWithKey(f.chair, official.ChairSigner, renewed), "", "chair")
 	f.wantSigned("secretary", f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey), "", "chair secretary")
@@ -150,7 +155,9 @@ func TestMinutesAreIssuedAfterTheOnlyChairLeftTheRoster(t *testing.T) { // [O2]
 	if code := f.secretary.callJSON("DELETE", "/v1/people/"+servertest.Chair, nil, nil); code != http.StatusNoContent {
 		t.Fatal(code)
 	}
-	f.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Chair}}})
+	f.secretary.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Chair}},
+	})
 	f.chair = f.delegate
 	if v := f.issue(minutesRef, 1); v.Approved.By != servertest.Delegate || v.TextDigest != submitted.TextDigest {
 		t.Errorf("want the same text, approved by the delegate: %+v", v)

@@ -91,8 +91,13 @@ func validateAgainstOpenAPI(r *http.Request, status int, header http.Header, bod
 		return fmt.Errorf("%s: the status %d is not documented", pattern, status)
 	}
 	err := openapi3filter.ValidateResponse(r.Context(), &openapi3filter.ResponseValidationInput{
-		RequestValidationInput: &openapi3filter.RequestValidationInput{Request: r, Route: &routers.Route{Spec: strictOpenAPI(), Path: path, PathItem: item, Method: method, Operation: operation}},
-		Status:                 status, Header: header, Body: io.NopCloser(bytes.NewReader(body)),
+		RequestValidationInput: &openapi3filter.RequestValidationInput{
+			Request: r,
+			Route:   &routers.Route{Spec: strictOpenAPI(), Path: path, PathItem: item, Method: method, Operation: operation},
+		},
+		Status: status,
+		Header: header,
+		Body:   io.NopCloser(bytes.NewReader(body)),
 	})
 	if err != nil {
 		return fmt.Errorf("%s, status %d: %w", pattern, status, err)
@@ -148,7 +153,12 @@ func TestValidationFindsWrongResponses(t *testing.T) { // [I12]
 		{404, "application/json", `{"message":"no code"}`, false},
 	} {
 		validatedResponses.Clear()
-		err := validateAgainstOpenAPI(httptest.NewRequestWithContext(t.Context(), "GET", "/v1/me", nil), c.status, http.Header{"Content-Type": {c.contentType}}, []byte(c.body))
+		err := validateAgainstOpenAPI(
+			httptest.NewRequestWithContext(t.Context(), "GET", "/v1/me", nil),
+			c.status,
+			http.Header{"Content-Type": {c.contentType}},
+			[]byte(c.body),
+		)
 		if (err == nil) != c.valid {
 			t.Errorf("%+v: got %v", c, err)
 		}

@@ -29,7 +29,10 @@ func (d *testDevice) getPDF(path string) []byte {
 	resp := d.do("GET", path, nil, nil)
 	defer resp.Body.Close()
 	data, err := io.ReadAll(resp.Body)
-	if err != nil || resp.StatusCode != http.StatusOK || resp.Header.Get("Content-Type") != "application/pdf" || !bytes.HasPrefix(data, []byte("%PDF-")) {
+	if err != nil ||
+		resp.StatusCode != http.StatusOK ||
+		resp.Header.Get("Content-Type") != "application/pdf" ||
+		!bytes.HasPrefix(data, []byte("%PDF-")) {
 		d.t.Fatalf("%s: %d, %v, %.40q", path, resp.StatusCode, err, data)
 	}
 	return data
@@ -41,7 +44,11 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	const of = votesPath + "v1/opinions"
 	own := func(i int) string { return fmt.Sprintf("%s/voter-%02d", of, i) }
 	blank := h.members[0].getPDF(own(0))
-	h.members[0].runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn.\nĐề nghị làm rõ."}})
+	h.members[0].runCommand(testMeetingID, meeting.CastVote{
+		Item:   "open",
+		Vote:   "v1",
+		Ballot: poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn.\nĐề nghị làm rõ."},
+	})
 	h.members[1].runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 	if bytes.Equal(blank, h.members[0].getPDF(own(0))) {
 		t.Error("the own answer is not on the form")

@@ -14,8 +14,15 @@ import (
 
 // addOutsider adds an outsider whose last day is tomorrow, and signs them in.
 func addOutsider(admin *testDevice) (roster.Person, *testDevice) {
-	p := roster.Person{ID: outsider, Kind: roster.KindOutsider, Name: "Hà Minh Quân", Position: "Giám đốc", Unit: "Công ty Cấp nước",
-		Admin: true, Until: org.DateOf(admin.room.Now()).AddDays(1)}
+	p := roster.Person{
+		ID:       outsider,
+		Kind:     roster.KindOutsider,
+		Name:     "Hà Minh Quân",
+		Position: "Giám đốc",
+		Unit:     "Công ty Cấp nước",
+		Admin:    true,
+		Until:    org.DateOf(admin.room.Now()).AddDays(1),
+	}
 	admin.expectStatus("POST", "/v1/people", protocol.CreatePersonRequest{Person: p, PIN: servertest.PIN}, 201)
 	return p, newSignedInDevice(admin.t, admin.room, outsider)
 }
@@ -24,7 +31,9 @@ func TestOutsiderIsOnlyEverAGuest(t *testing.T) { // [U15]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	p, guest := addOutsider(secretary)
-	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: outsider, Roles: []meeting.Role{meeting.Chair}, Member: true}})
+	secretary.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: outsider, Roles: []meeting.Role{meeting.Chair}, Member: true},
+	})
 	state, _ := r.Services().Registry.UnfilteredState(t.Context(), testMeetingID)
 	if got := state.People[outsider]; got.Member || len(got.Roles) != 1 || !got.HasRole(meeting.Guest) {
 		t.Errorf("participant: %+v", got)
@@ -56,7 +65,12 @@ func TestOutsiderGetsOnlyTheirPartOfTheRoster(t *testing.T) { // [U15]
 	if room, err := roster.Restore(first.Snapshot); err != nil || len(room.People) != 1 || room.People[outsider].Position == "" {
 		t.Errorf("snapshot: %s, %v", first.Snapshot, err)
 	}
-	secretary.expectStatus("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "new", Name: "Lê Văn Sáu"}, PIN: servertest.PIN}, 201)
+	secretary.expectStatus(
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: roster.Person{ID: "new", Name: "Lê Văn Sáu"}, PIN: servertest.PIN},
+		201,
+	)
 	secretary.callJSON("PUT", protocol.RenameRoom.With(roster.SetRoomName{}).Path, roster.SetRoomName{Name: "Phòng họp số 2"}, nil)
 	m := socket.readUntil(protocol.TypeEvent)
 	if event, _ := roster.DecodeEvent(m.Body); event != (roster.RoomNamed{Name: "Phòng họp số 2"}) || m.Seq != first.Seq+1 || m.By != "" {

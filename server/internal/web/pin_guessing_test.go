@@ -83,7 +83,12 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Fatal("there is no calendar")
 		}
-		status := newSignedInDevice(t, otherRoom, by).callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: servertest.PIN, New: "865214"}, nil)
+		status := newSignedInDevice(t, otherRoom, by).callJSON(
+			"PUT",
+			"/v1/people/delegate/pin",
+			protocol.ChangePINRequest{Old: servertest.PIN, New: "865214"},
+			nil,
+		)
 		if status != http.StatusNoContent {
 			t.Fatal(status)
 		}
@@ -94,7 +99,12 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 		owner.expectError("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 
 		var session protocol.Session
-		reader.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}}, &session)
+		reader.callJSON(
+			"POST",
+			"/v1/sessions",
+			protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}},
+			&session,
+		)
 		owner.token = session.Token
 		owner.callJSON("GET", "/v1/task-calendar", nil, &shown)
 		if shown.Path != "" {
@@ -117,13 +127,23 @@ func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 		Resets []struct{ Name string } `json:"pin_resets"`
 	}
 	// The administrator signs in as the person, and changes the PIN once more.
-	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}}, &session)
+	d.callJSON(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}},
+		&session,
+	)
 	d.token = session.Token
 	session.Resets = nil
 	d.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: "865214", New: servertest.PIN}, nil)
 	r.Stop()
 	r.Start()
-	d.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}}, &session)
+	d.callJSON(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}},
+		&session,
+	)
 	if len(session.Resets) != 1 || session.Resets[0].Name != "Trần Thu Vân" {
 		t.Errorf("resets: %+v", session.Resets)
 	}
@@ -142,7 +162,9 @@ func TestSecretaryUnblocksSignInWithoutJavaScript(t *testing.T) { // [G4a]
 	}
 	submit := func(pin, want string) {
 		t.Helper()
-		resp := browser.do("POST", "/read/sign-in", strings.NewReader("person=chair&pin="+pin), map[string]string{"Content-Type": "application/x-www-form-urlencoded"})
+		resp := browser.do("POST", "/read/sign-in", strings.NewReader("person=chair&pin="+pin), map[string]string{
+			"Content-Type": "application/x-www-form-urlencoded",
+		})
 		defer func() { _ = resp.Body.Close() }()
 		if page, _ := io.ReadAll(resp.Body); !bytes.Contains(page, []byte(want)) {
 			t.Fatalf("the page lacks %q: %s", want, page[bytes.Index(page, []byte("<body>")):])

@@ -13,7 +13,10 @@ import (
 // maximum number of handouts.
 func TestPINHandouts(t *testing.T) { // [H26]
 	r := servertest.New(t)
-	one := protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "485217"}}}
+	one := protocol.PINHandoutRequest{
+		Address:  "192.168.1.10:8443",
+		Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "485217"}},
+	}
 	newSignedInDevice(t, r, servertest.Chair).expectError("POST", "/v1/pin-handouts", one, http.StatusForbidden, protocol.CodeNotAllowed)
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	if got := d.callJSON("POST", "/v1/pin-handouts", one, nil); got != http.StatusOK {
@@ -23,7 +26,13 @@ func TestPINHandouts(t *testing.T) { // [H26]
 	many.Handouts = make([]protocol.PINHandout, protocol.MaxPINHandouts+1)
 	d.expectError("POST", "/v1/pin-handouts", many, http.StatusUnprocessableEntity, protocol.CodeTooMany)
 	d.expectError("POST", "/v1/pin-handouts", protocol.PINHandoutRequest{}, http.StatusUnprocessableEntity, protocol.CodeTooMany)
-	d.expectError("POST", "/v1/pin-handouts", protocol.PINHandoutRequest{Handouts: []protocol.PINHandout{{Person: "nobody", PIN: "485217"}}}, http.StatusNotFound, protocol.CodeNotFound)
+	d.expectError(
+		"POST",
+		"/v1/pin-handouts",
+		protocol.PINHandoutRequest{Handouts: []protocol.PINHandout{{Person: "nobody", PIN: "485217"}}},
+		http.StatusNotFound,
+		protocol.CodeNotFound,
+	)
 	for _, address := range []string{"a b", "host/path", `"><script>`, strings.Repeat("a", 300)} {
 		odd := one
 		odd.Address = address

@@ -33,7 +33,11 @@ func servePlainHTTPAs(t *testing.T, r *servertest.Room, person string) (*httptes
 	if err != nil {
 		t.Fatal(err)
 	}
-	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/sessions", body, map[string]string{"X-Phonghop-Cookie": "1", "Origin": s.URL, "Content-Type": "application/json"})
+	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/sessions", body, map[string]string{
+		"X-Phonghop-Cookie": "1",
+		"Origin":            s.URL,
+		"Content-Type":      "application/json",
+	})
 	if resp.StatusCode != http.StatusCreated || len(resp.cookies) != 1 {
 		t.Fatalf("sign in: %d %v", resp.StatusCode, resp.cookies)
 	}
@@ -107,8 +111,11 @@ func TestPlainHTTPRejectsCrossSiteRequests(t *testing.T) {
 				t.Errorf("%s from %s: %d", path, origin, resp.StatusCode)
 			}
 		}
-		ws, _, err := websocket.DefaultDialer.DialContext(t.Context(), "ws"+strings.TrimPrefix(s.URL, "http")+"/v1/socket", //nolint:bodyclose // gorilla has read it
-			http.Header{"Cookie": {cookie}, "Origin": {origin}})
+		ws, _, err := websocket.DefaultDialer.DialContext(
+			t.Context(),
+			"ws"+strings.TrimPrefix(s.URL, "http")+"/v1/socket", //nolint:bodyclose // gorilla has read it
+			http.Header{"Cookie": {cookie}, "Origin": {origin}},
+		)
 		if err == nil {
 			_ = ws.Close()
 			t.Errorf("a socket from %s", origin)
@@ -125,8 +132,15 @@ func TestPlainHTTPRejectsCrossSiteRequests(t *testing.T) {
 func TestPlainHTTPRejectsSecretBallots(t *testing.T) {
 	r := servertest.New(t)
 	s, c := servePlainHTTP(t, r)
-	for path, cookie := range map[string]string{"/v1/ballots": "", "/v1/meetings/m1/items/open/votes/v1/credential": c.Name + "=" + c.Value} {
-		resp := plainHTTPRequest(t, "POST", s.URL+path, []byte("{}"), map[string]string{"Cookie": cookie, "Origin": s.URL, "Content-Type": "application/json"})
+	for path, cookie := range map[string]string{
+		"/v1/ballots": "",
+		"/v1/meetings/m1/items/open/votes/v1/credential": c.Name + "=" + c.Value,
+	} {
+		resp := plainHTTPRequest(t, "POST", s.URL+path, []byte("{}"), map[string]string{
+			"Cookie":       cookie,
+			"Origin":       s.URL,
+			"Content-Type": "application/json",
+		})
 		if resp.StatusCode != http.StatusForbidden {
 			t.Errorf("%s: %d", path, resp.StatusCode)
 		}
@@ -136,11 +150,18 @@ func TestPlainHTTPRejectsSecretBallots(t *testing.T) {
 func TestPlainHTTPRejectsPINHandouts(t *testing.T) {
 	r := servertest.New(t)
 	s, c := servePlainHTTPAs(t, r, servertest.Secretary)
-	body, err := json.Marshal(protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "485217"}}})
+	body, err := json.Marshal(protocol.PINHandoutRequest{
+		Address:  "192.168.1.10:8443",
+		Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "485217"}},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/pin-handouts", body, map[string]string{"Cookie": c.Name + "=" + c.Value, "Origin": s.URL, "Content-Type": "application/json"})
+	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/pin-handouts", body, map[string]string{
+		"Cookie":       c.Name + "=" + c.Value,
+		"Origin":       s.URL,
+		"Content-Type": "application/json",
+	})
 	if resp.StatusCode != http.StatusForbidden {
 		t.Errorf("PIN handouts over plain HTTP: status = %d, want 403", resp.StatusCode)
 	}
@@ -155,7 +176,11 @@ func TestPlainHTTPPagesShowWarning(t *testing.T) {
 			t.Errorf("%s: %s", path, page)
 		}
 	}
-	secure := &noScriptBrowser{t, r.URL, &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}}}
+	secure := &noScriptBrowser{
+		t,
+		r.URL,
+		&http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}},
+	}
 	if _, page := secure.open("/join"); strings.Contains(page, "Kết nối không mã hóa") {
 		t.Errorf("the encrypted one: %s", page)
 	}

@@ -109,8 +109,18 @@ func TestRequestForApprovalNamesOnlyAVotesSubject(t *testing.T) { // [O17]
 		draft        meeting.Handling
 		want, hidden string
 	}{
-		{meeting.OfficialRef{Type: official.Resolution, Key: "i1.v"}, meeting.Handling{}, "Trình duyệt Nghị quyết: Thông qua dự toán", "đầu tư"},
-		{meeting.OfficialRef{Type: official.Resolution, Key: "i2.v"}, meeting.Handling{Watermark: true}, "Trình duyệt Nghị quyết: Kỳ họp", "đầu tư"},
+		{
+			meeting.OfficialRef{Type: official.Resolution, Key: "i1.v"},
+			meeting.Handling{},
+			"Trình duyệt Nghị quyết: Thông qua dự toán",
+			"đầu tư",
+		},
+		{
+			meeting.OfficialRef{Type: official.Resolution, Key: "i2.v"},
+			meeting.Handling{Watermark: true},
+			"Trình duyệt Nghị quyết: Kỳ họp",
+			"đầu tư",
+		},
 		{meeting.OfficialRef{Type: official.VoteProtocol, Key: "i1.v"}, meeting.Handling{Watermark: true}, ": Thông qua dự toán", "đầu tư"},
 		{meeting.OfficialRef{Type: official.VoteProtocol, Key: "i2.v"}, meeting.Handling{Watermark: true}, ": Kỳ họp", "thông qua dự thảo"},
 		{report, meeting.Handling{}, "Trình duyệt Báo cáo: Kỳ họp", "kỷ luật"},

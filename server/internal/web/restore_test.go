@@ -29,11 +29,27 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 	if year == 0 {
 		t.Error("the status does not ask for the last number")
 	}
-	f.chair.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, LastSerial: protocol.LastSerial{Year: year}}, 403, protocol.CodeNotAllowed)
+	f.chair.expectError(
+		"POST",
+		f.path(minutesRef, "/number"),
+		protocol.NumberOfficial{Version: 1, LastSerial: protocol.LastSerial{Year: year}},
+		403,
+		protocol.CodeNotAllowed,
+	)
 	for _, serial := range []int{0, 1} {
-		f.secretary.expectError("POST", second.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Serial: serial}, 422, protocol.CodeLastSerialUnknown)
+		f.secretary.expectError(
+			"POST",
+			second.path(minutesRef, "/number"),
+			protocol.NumberOfficial{Version: 1, Serial: serial},
+			422,
+			protocol.CodeLastSerialUnknown,
+		)
 	}
-	v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 1, LastSerial: protocol.LastSerial{Year: year, Serial: 3}})
+	v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{
+		Version:    1,
+		Serial:     1,
+		LastSerial: protocol.LastSerial{Year: year, Serial: 3},
+	})
 	if v.Number.Serial != 1 {
 		t.Errorf("the lost number, typed again: %+v", v.Number)
 	}
@@ -60,8 +76,14 @@ func TestRestoredRoomRepeatsNoNumberOfAStateSecret(t *testing.T) { // [E17] [A27
 	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
 	register := func(id meeting.DocumentID, pages int) (numbers []string) {
 		file := secretary.upload("a.pdf", servertest.PDF(servertest.TitleSecretStamp, pages))
-		secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: id, Title: "Báo cáo", Hash: file.Hash, Name: "a.pdf",
-			Handling: meeting.Handling{Grade: meeting.GradeSecret}})
+		secretary.runCommand(testMeetingID, meeting.AttachDocument{
+			Item:     "closed",
+			Document: id,
+			Title:    "Báo cáo",
+			Hash:     file.Hash,
+			Name:     "a.pdf",
+			Handling: meeting.Handling{Grade: meeting.GradeSecret},
+		})
 		var register protocol.SecretRegister
 		secretary.callJSON("GET", "/v1/secret-register", nil, &register)
 		for _, e := range register.Entries {

@@ -27,7 +27,10 @@ const (
 	anonymousRole           = ""       // has not signed in
 )
 
-var roles = []string{servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen, nonParticipantProjector, nonParticipantAdmin, formerParticipant, removedPerson, anonymousRole}
+var roles = []string{
+	servertest.Secretary, meetingSecretary, servertest.Chair, servertest.Delegate, servertest.Guest, servertest.Screen,
+	nonParticipantProjector, nonParticipantAdmin, formerParticipant, removedPerson, anonymousRole,
+}
 
 var phases = []meeting.Phase{meeting.Draft, meeting.Published, meeting.Open, meeting.Paused, meeting.Adjourned, meeting.Closed}
 
@@ -65,21 +68,43 @@ func newRoleFixture(t *testing.T) *roleFixture {
 	}
 	s := p.devices[servertest.Secretary]
 	s.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	for id, f := range map[string]meeting.Role{meetingSecretary: meeting.Secretary, servertest.Chair: meeting.Chair, servertest.Delegate: "", servertest.Guest: meeting.Guest,
-		servertest.Screen: meeting.Projector, formerParticipant: ""} {
+	for id, f := range map[string]meeting.Role{
+		meetingSecretary:    meeting.Secretary,
+		servertest.Chair:    meeting.Chair,
+		servertest.Delegate: "",
+		servertest.Guest:    meeting.Guest,
+		servertest.Screen:   meeting.Projector,
+		formerParticipant:   "",
+	} {
 		part := meeting.Participant{Person: meeting.PersonID(id), Member: id == servertest.Chair || id == servertest.Delegate}
 		if f != "" {
 			part.Roles = []meeting.Role{f}
 		}
 		s.runCommand(testMeetingID, meeting.SetParticipant{Participant: part})
 	}
-	s.runCommand(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}, Audience: []meeting.PersonID{servertest.Guest}})
-	s.runCommand(testMeetingID, meeting.AddItem{ID: "closed", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Nhân sự"},
-		Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
+	s.runCommand(testMeetingID, meeting.AddItem{
+		ID:       "open",
+		Type:     meeting.ItemReport,
+		Details:  meeting.ItemDetails{Title: "Báo cáo"},
+		Audience: []meeting.PersonID{servertest.Guest},
+	})
+	s.runCommand(testMeetingID, meeting.AddItem{
+		ID:         "closed",
+		Type:       meeting.ItemDecide,
+		Details:    meeting.ItemDetails{Title: "Nhân sự"},
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
+	})
 	p.documentHashByItemID = map[string]string{}
 	for _, item := range []string{"open", "closed"} {
 		p.documentHashByItemID[item] = s.upload(item+".pdf", servertest.PDF(item, 2)).Hash
-		s.runCommand(testMeetingID, meeting.AttachDocument{Item: meeting.ItemID(item), Document: "d", Title: item, Hash: p.documentHashByItemID[item], Name: item + ".pdf"})
+		s.runCommand(testMeetingID, meeting.AttachDocument{
+			Item:     meeting.ItemID(item),
+			Document: "d",
+			Title:    item,
+			Hash:     p.documentHashByItemID[item],
+			Name:     item + ".pdf",
+		})
 		for id, name := range map[meeting.VoteID]string{"secret": meeting.TemplatePersonnel, "written": meeting.TemplateWrittenOpinions} {
 			plan, _ := meeting.VoteTemplate(name)
 			plan.Question = "Thông qua?"
@@ -118,8 +143,38 @@ type requestTarget struct{ meeting, item, hash string }
 func (p *roleFixture) send(t *testing.T, row routeCase, role string, at requestTarget) *httptest.ResponseRecorder {
 	t.Helper()
 	method, path, _ := strings.Cut(strings.TrimSuffix(row.route, "{$}")+row.query, " ")
-	path = strings.NewReplacer("{meeting}", at.meeting, "{item}", at.item, "{hash}", at.hash, "{vote}", map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")], "{page}", "1", "deliveries/{document}", "deliveries/d", "{list}", "positions",
-		"{person}", map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete], "{rule}", "r", "{entry}", strings.Repeat("0", 64), "{year}", "2040", "{upload}", "u", "{task}", "t", "official/{kind}", "official/minutes", "{kind}", "minutes.docx").Replace(path)
+	path = strings.NewReplacer(
+		"{meeting}",
+		at.meeting,
+		"{item}",
+		at.item,
+		"{hash}",
+		at.hash,
+		"{vote}",
+		map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")],
+		"{page}",
+		"1",
+		"deliveries/{document}",
+		"deliveries/d",
+		"{list}",
+		"positions",
+		"{person}",
+		map[bool]string{true: "not-there", false: servertest.Secretary}[method == http.MethodDelete],
+		"{rule}",
+		"r",
+		"{entry}",
+		strings.Repeat("0", 64),
+		"{year}",
+		"2040",
+		"{upload}",
+		"u",
+		"{task}",
+		"t",
+		"official/{kind}",
+		"official/minutes",
+		"{kind}",
+		"minutes.docx",
+	).Replace(path)
 	p.requestCount++
 	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.requestCount), "ROLE", role).Replace(row.body)
 	r := httptest.NewRequest(method, "https://room"+path, strings.NewReader(body))
@@ -204,8 +259,12 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 	cmd := func(s *testWebSocket, kind, data string) string {
 		count++
 		id := fmt.Sprint("n-", count)
-		s.send(protocol.Message{Type: protocol.TypeCommand, Command: id, Stream: protocol.PrivateStream(testMeetingID),
-			Body: json.RawMessage(`{"kind":"` + kind + `","data":{"item":"open","document":"d",` + data + `}}`)})
+		s.send(protocol.Message{
+			Type:    protocol.TypeCommand,
+			Command: id,
+			Stream:  protocol.PrivateStream(testMeetingID),
+			Body:    json.RawMessage(`{"kind":"` + kind + `","data":{"item":"open","document":"d",` + data + `}}`),
+		})
 		return s.receive().Code
 	}
 	for _, phase := range phases {

@@ -25,17 +25,38 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	admit := &admission.Controller{}
 
 	people := &api.PeopleHandler{
-		Identity: c.Identity, Workbooks: c.Annotator, Admission: admit,
-		Auth: auth, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Mail: c.Mail, Directory: c.Directory,
-		Hub: s.hub, Devices: s.sockets.Devices, Translator: responder.Translator, ProgramVersion: c.ProgramVersion, Now: c.Now, Log: c.Log,
+		Identity:       c.Identity,
+		Workbooks:      c.Annotator,
+		Admission:      admit,
+		Auth:           auth,
+		Registry:       c.Registry,
+		Accounts:       c.Accounts,
+		AuditLog:       c.AuditLog,
+		Mail:           c.Mail,
+		Directory:      c.Directory,
+		Hub:            s.hub,
+		Devices:        s.sockets.Devices,
+		Translator:     responder.Translator,
+		ProgramVersion: c.ProgramVersion,
+		Now:            c.Now,
+		Log:            c.Log,
 	}
 	people.Register(router)
 	(&api.SecurityHandler{PeopleHandler: people, Keys: c.APIKeys}).Register(router)
 	c.Accounts.OnPINGuessing(people.ReportPINGuessing)
 	(&api.RoomHandler{
-		Identity: c.Identity,
-		Auth:     auth, Registry: c.Registry, Translator: responder.Translator, RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, Fingerprint: c.Fingerprint,
-		Mail: c.Mail, CheckHealth: c.CheckHealth, RecentLogs: c.RecentLogs, StartedAt: c.Now().UTC().Truncate(time.Second), Now: c.Now,
+		Identity:       c.Identity,
+		Auth:           auth,
+		Registry:       c.Registry,
+		Translator:     responder.Translator,
+		RoomID:         c.RoomID,
+		ProgramVersion: c.ProgramVersion,
+		Fingerprint:    c.Fingerprint,
+		Mail:           c.Mail,
+		CheckHealth:    c.CheckHealth,
+		RecentLogs:     c.RecentLogs,
+		StartedAt:      c.Now().UTC().Truncate(time.Second),
+		Now:            c.Now,
 	}).Register(router)
 	(&api.AuditHandler{Trail: trail, Forwarding: c.AuditForwarding, Translator: responder.Translator, Now: c.Now}).Register(router)
 	c.Mail.OnQueued(func(ctx context.Context, m mailqueue.Mailing) {
@@ -45,34 +66,94 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		}
 	})
 	approvals := &export.Approvals{Registry: c.Registry, KV: c.KV, AuditLog: auth.AuditLog}
-	(&api.MeetingHandler{Approvals: approvals, AuditLog: c.AuditLog, Registry: c.Registry, Accounts: c.Accounts, Ballots: c.Ballots, Confidential: c.Confidential, Directory: c.Directory, Alerts: c.Alerts,
-		Mail: c.Mail, Restore: c.Restore}).Register(router)
+	(&api.MeetingHandler{
+		Approvals:    approvals,
+		AuditLog:     c.AuditLog,
+		Registry:     c.Registry,
+		Accounts:     c.Accounts,
+		Ballots:      c.Ballots,
+		Confidential: c.Confidential,
+		Directory:    c.Directory,
+		Alerts:       c.Alerts,
+		Mail:         c.Mail,
+		Restore:      c.Restore,
+	}).Register(router)
 	documents := &api.DocumentHandler{
-		Auth: auth, Audit: trail, Registry: c.Registry, Documents: c.Documents, Confidential: c.Confidential, Notes: c.Notes, Annotator: c.Annotator, Admission: admit, Log: c.Log, Now: c.Now,
+		Auth:         auth,
+		Audit:        trail,
+		Registry:     c.Registry,
+		Documents:    c.Documents,
+		Confidential: c.Confidential,
+		Notes:        c.Notes,
+		Annotator:    c.Annotator,
+		Admission:    admit,
+		Log:          c.Log,
+		Now:          c.Now,
 	}
 	documents.Register(router)
-	(&api.BackupHandler{Scheduler: c.Backups, LastPostgresBackup: c.LastPostgresBackup, Recovery: c.Recovery,
-		Registry: c.Registry, AuditLog: c.AuditLog, Now: c.Now}).Register(router)
+	(&api.BackupHandler{
+		Scheduler:          c.Backups,
+		LastPostgresBackup: c.LastPostgresBackup,
+		Recovery:           c.Recovery,
+		Registry:           c.Registry,
+		AuditLog:           c.AuditLog,
+		Now:                c.Now,
+	}).Register(router)
 	(&api.ClockHandler{Clock: c.Registry.Clock(), AuditLog: c.AuditLog}).Register(router)
 	(&api.ErasureHandler{Service: c.Erasure, Admission: admit}).Register(router)
 	(&api.IntegrationHandler{
-		Service: &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
-		Keys:    c.APIKeys, Webhooks: c.Webhooks, Documents: documents, AuditLog: c.AuditLog, Responder: responder,
+		Service:   &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
+		Keys:      c.APIKeys,
+		Webhooks:  c.Webhooks,
+		Documents: documents,
+		AuditLog:  c.AuditLog,
+		Responder: responder,
 	}).Register(router)
 	reports := &api.OfficialHandler{
-		Worker: c.Annotator, Statistics: c.Statistics, Admission: admit, Restore: c.Restore, AuditLog: c.AuditLog, Accounts: c.Accounts,
-		Registry: c.Registry, KV: c.KV, Documents: c.Documents, Mail: c.Mail, Translator: responder.Translator, Room: c.RoomID, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, Now: c.Now,
+		Worker:      c.Annotator,
+		Statistics:  c.Statistics,
+		Admission:   admit,
+		Restore:     c.Restore,
+		AuditLog:    c.AuditLog,
+		Accounts:    c.Accounts,
+		Registry:    c.Registry,
+		KV:          c.KV,
+		Documents:   c.Documents,
+		Mail:        c.Mail,
+		Translator:  responder.Translator,
+		Room:        c.RoomID,
+		Fingerprint: c.Fingerprint,
+		Code:        c.FingerprintCode,
+		Now:         c.Now,
 	}
 	reports.Register(router)
 	(&api.StatisticsHandler{Official: reports}).Register(router)
 	(&api.SigningHandler{Official: reports, Auth: auth, Worker: c.Annotator}).Register(router)
-	(&api.ExportHandler{Auth: auth, Documents: documents, Official: reports, Ballots: c.Ballots, ProgramVersion: c.ProgramVersion,
-		Approvals: approvals}).Register(router)
+	(&api.ExportHandler{
+		Auth:           auth,
+		Documents:      documents,
+		Official:       reports,
+		Ballots:        c.Ballots,
+		ProgramVersion: c.ProgramVersion,
+		Approvals:      approvals,
+	}).Register(router)
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Restore: c.Restore, Now: c.Now}).Register(router)
 	(&pages.Handler{
-		Identity: c.Identity, Confidential: c.Confidential,
-		Responder: responder, Auth: auth, Audit: trail, Registry: c.Registry, Accounts: c.Accounts, WebClient: c.WebClient, Certificates: c.Certificates,
-		Installers: c.Installers, CACertPEM: c.CACertPEM, Fingerprint: c.Fingerprint, Code: c.FingerprintCode, AdvertisedAddress: c.AdvertisedAddress, Now: c.Now,
+		Identity:          c.Identity,
+		Confidential:      c.Confidential,
+		Responder:         responder,
+		Auth:              auth,
+		Audit:             trail,
+		Registry:          c.Registry,
+		Accounts:          c.Accounts,
+		WebClient:         c.WebClient,
+		Certificates:      c.Certificates,
+		Installers:        c.Installers,
+		CACertPEM:         c.CACertPEM,
+		Fingerprint:       c.Fingerprint,
+		Code:              c.FingerprintCode,
+		AdvertisedAddress: c.AdvertisedAddress,
+		Now:               c.Now,
 	}).Register(router)
 	s.registerOwnRoutes(c)
 }

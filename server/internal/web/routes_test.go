@@ -179,7 +179,9 @@ var routeCases = []routeCase{
 	route(protocol.DeleteVotingRule, "T5", allowAdminsOnly),
 	route(protocol.ListMeetings, "H14", allowAnySignedIn),
 	route(protocol.GetMeeting, "H15 A1 A2", allowParticipants),
-	route(protocol.ExecuteCommand, "H16 C8 C12", allowOwnRequest).withBody(`{"client":"c","command":"COMMAND","body":{"kind":"presenter.cancel_request","data":{"item":"open","person":"ROLE"}}}`),
+	route(protocol.ExecuteCommand, "H16 C8 C12", allowOwnRequest).withBody(
+		`{"client":"c","command":"COMMAND","body":{"kind":"presenter.cancel_request","data":{"item":"open","person":"ROLE"}}}`,
+	),
 	route(protocol.Upload, "H17", allowUploaders).withQuery("name=a.pdf"),
 	route(protocol.GetUploadProgress, "H17a", allowUploaders),
 	route(protocol.CancelUpload, "H17a", allowUploaders),
@@ -187,7 +189,8 @@ var routeCases = []routeCase{
 	route(protocol.GetDocument, "H18", allowItemViewers).servesContent(forReaders),
 	route(protocol.GetDocumentInfo, "H19", allowItemViewers).servesContent(forReaders),
 	route(protocol.GetRecognition, "H22a", allowItemViewers).servesContent(forReaders),
-	route(protocol.GetOriginal, "H18a", allowIfBoth(allowIfBoth(allowUploaders, allowItemViewers), denyAsNotFound)).servesContent(forPreparers),
+	route(protocol.GetOriginal, "H18a", allowIfBoth(allowIfBoth(allowUploaders, allowItemViewers), denyAsNotFound)).
+		servesContent(forPreparers),
 	route(protocol.ReadAnnotatedCopy, "H22d", allowItemViewers).withBody("no PDF").servesContent(contentStatuses{422, 404, 404, 404, 401}),
 	route(protocol.GetAnnotatedCopy, "W8", allowItemViewers).withQuery("layer=shared").servesContent(forReaders),
 	route(protocol.GetPositionMap, "W10", allowItemViewers).withQuery("from={hash}").servesContent(forReaders),
@@ -201,7 +204,9 @@ var routeCases = []routeCase{
 	route(protocol.GetTaskRecognition, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders),
 	route(protocol.GetTaskOriginal, "Z7", allowIfBoth(allowUploaders, denyAsNotFound)).servesContent(forPreparers),
 	route(protocol.GetTaskPageImage, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).withQuery("width=200").servesContent(forReaders),
-	route(protocol.GetTaskPageTile, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).withQuery("width=3200&x=0&y=0").servesContent(forReaders),
+	route(protocol.GetTaskPageTile, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).
+		withQuery("width=3200&x=0&y=0").
+		servesContent(forReaders),
 	route(protocol.GetTaskPageText, "Z7", allowIfBoth(allowAnySignedIn, denyAsNotFound)).servesContent(forReaders),
 	route(protocol.ExportTasks, "Z8", allowAnySignedIn),
 	route(protocol.GetTaskStats, "Z8", allowAnySignedIn),
@@ -233,7 +238,8 @@ var routeCases = []routeCase{
 	route(protocol.GetDraftPage, "O18", allowSecretaryOnly),
 	route(protocol.ConfigureDocument, "O14", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.SubmitForApproval, "O5", allowSecretaryOnly).withBody("no JSON"),
-	route(protocol.ApproveDocument, "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair))).withBody("no JSON"),
+	route(protocol.ApproveDocument, "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair))).
+		withBody("no JSON"),
 	route(protocol.NumberDocument, "O6", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.AttachScan, "O7", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.UploadSignedFile, "O11", allowChairOrSecretary).withBody("no PDF"),

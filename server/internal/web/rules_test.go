@@ -14,8 +14,15 @@ func TestVotingRules(t *testing.T) { // [T5]
 	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	member := newSignedInDevice(t, r, servertest.Chair)
-	rule := roster.Rule{Name: " Quy chế làm việc ", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers,
-		Need: roster.Fraction{Num: 1, Den: 2, More: true}, Tie: roster.TieChairmanDecides, StandIns: true}
+	rule := roster.Rule{
+		Name:     " Quy chế làm việc ",
+		Source:   "Quyết định số 12/2026/QĐ-UBND",
+		Date:     "2026-09-05",
+		Base:     roster.VoteBaseAllMembers,
+		Need:     roster.Fraction{Num: 1, Den: 2, More: true},
+		Tie:      roster.TieChairmanDecides,
+		StandIns: true,
+	}
 	const at = "/v1/rules/r-1"
 	member.expectError("PUT", at, rule, 403, protocol.CodeNotAllowed)
 	var first, again roster.Rule
@@ -52,7 +59,11 @@ func TestSavingAndReadingDaysOffForAYear(t *testing.T) { // [T6]
 	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	member := newSignedInDevice(t, r, servertest.Chair)
-	n := workday.HolidaySchedule{OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2028-01-25"}, ExtraWorkingDates: []string{"2028-02-05"}}
+	n := workday.HolidaySchedule{
+		OfficialNotice:    "Thông báo số 12/TB-BNV",
+		DatesOff:          []string{"2028-01-25"},
+		ExtraWorkingDates: []string{"2028-02-05"},
+	}
 	const at = "/v1/days-off/2028"
 	member.expectError("PUT", at, n, 403, protocol.CodeNotAllowed)
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})

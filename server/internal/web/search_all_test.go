@@ -52,7 +52,9 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 	secretary.extractText("open", open, 20)
 	secretary.extractText("closed", closed, 3)
 	// The delegate is not a participant of the second meeting, which has the same file.
-	secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Họp báo cáo riêng", Kind: "Họp riêng", Starts: time.Now()}})
+	secretary.runCommand("m2", meeting.Create{
+		Description: meeting.Description{Title: "Họp báo cáo riêng", Kind: "Họp riêng", Starts: time.Now()},
+	})
 	secretary.runCommand("m2", meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
 	secretary.runCommand("m2", meeting.AttachDocument{Item: "i1", Document: "d1", Hash: open, Name: "a.pdf"})
 
@@ -78,10 +80,29 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 		}
 	}
 	got := delegate.searchAll("q=report+7").Meetings[0].Hits[0]
-	if got != (protocol.MeetingHit{In: protocol.HitInPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
+	if got != (protocol.MeetingHit{
+		In:       protocol.HitInPage,
+		Item:     "open",
+		Number:   "1",
+		Title:    "Báo cáo",
+		Document: "d1",
+		Version:  1,
+		Page:     7,
+		Match:    "report 7",
+	}) {
 		t.Errorf("the place: %+v", got)
 	}
-	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&after=2026", "?q=a&before=x", "?q=a&unit=-", "?from=3"} {
+	for _, bad := range []string{
+		"",
+		"?q=",
+		"?q=%20-%20",
+		"?q=" + strings.Repeat("a", 201),
+		"?q=a&from=-1",
+		"?q=a&after=2026",
+		"?q=a&before=x",
+		"?q=a&unit=-",
+		"?from=3",
+	} {
 		delegate.expectError("GET", "/v1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
 	newSignedInDevice(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignInRequired)
@@ -97,7 +118,11 @@ func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
-	secretary.runCommand(testMeetingID, meeting.ChangeItem{ID: "closed", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"}})
+	secretary.runCommand(testMeetingID, meeting.ChangeItem{
+		ID:      "closed",
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"},
+	})
 	for _, phrase := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
 		for _, form := range []norm.Form{norm.NFC, norm.NFD} {
 			query := "q=" + url.QueryEscape(form.String(phrase))
@@ -121,7 +146,9 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 	s := newSignedInDevice(t, r, servertest.Secretary)
 	const all = 2*protocol.MaxFoundMeetings + 3
 	for i := range all {
-		s.runCommand(fmt.Sprintf("m%02d", i), meeting.Create{Description: meeting.Description{Title: "Họp tuần", Starts: time.Now().Add(-time.Duration(i) * time.Hour)}})
+		s.runCommand(fmt.Sprintf("m%02d", i), meeting.Create{
+			Description: meeting.Description{Title: "Họp tuần", Starts: time.Now().Add(-time.Duration(i) * time.Hour)},
+		})
 	}
 	var got []string
 	from := 0
@@ -153,7 +180,11 @@ func BenchmarkFind(b *testing.B) {
 	records := r.DocumentStore()
 	for doc := range 50 {
 		hash := fmt.Sprintf("%064x", doc)
-		err := records.PutDocument(b.Context(), document.Record{Hash: hash, SizeBytes: 1, Info: document.Info{PageSizes: make([]document.Size, 200)}})
+		err := records.PutDocument(b.Context(), document.Record{
+			Hash:      hash,
+			SizeBytes: 1,
+			Info:      document.Info{PageSizes: make([]document.Size, 200)},
+		})
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -226,7 +257,10 @@ func benchmarkPageText(page int) (text document.Text) {
 			case y == 20 && x < 2 && page%5 == 0:
 				word = []string{"đầu", "tư"}[x]
 			}
-			line.Words = append(line.Words, document.Word{Text: word, Box: document.Box{X: float32(x) * 41.37, Y: float32(y)*16.1 + 50, W: 30, H: 12.6}})
+			line.Words = append(line.Words, document.Word{
+				Text: word,
+				Box:  document.Box{X: float32(x) * 41.37, Y: float32(y)*16.1 + 50, W: 30, H: 12.6},
+			})
 		}
 		text.Lines = append(text.Lines, line)
 	}
@@ -291,8 +325,11 @@ func TestRecipientDoesNotGetSubjectOfUnissuedCorrection(t *testing.T) { // [H24a
 	f := newOfficialFixture(t, servertest.New(t)).withAnotherMeeting("m2")
 	ref := meeting.OfficialRef{Type: official.Report, Key: "figures"}
 	today := org.DateOf(f.room.Now())
-	settings := official.Settings{Subject: "Tổng hợp quý", Statistics: org.Period{From: today, Until: today},
-		Issuing: signedBy(servertest.Chair, org.Recipient{Person: servertest.Guest})}
+	settings := official.Settings{
+		Subject:    "Tổng hợp quý",
+		Statistics: org.Period{From: today, Until: today},
+		Issuing:    signedBy(servertest.Chair, org.Recipient{Person: servertest.Guest}),
+	}
 	wantSubject := func(want, hidden string) {
 		t.Helper()
 		f.guest.wantFound(want, "m2 0: official//0")

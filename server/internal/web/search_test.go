@@ -15,7 +15,12 @@ import (
 func (d *testDevice) extractText(item, hash string, pages int) {
 	d.t.Helper()
 	for page := 1; page <= pages; page++ {
-		status := d.callJSON("GET", fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s/pages/%d/text", testMeetingID, item, hash, page), nil, nil)
+		status := d.callJSON(
+			"GET",
+			fmt.Sprintf("/v1/meetings/%s/items/%s/documents/%s/pages/%d/text", testMeetingID, item, hash, page),
+			nil,
+			nil,
+		)
 		if status != 200 {
 			d.t.Fatalf("text of page %d: %d", page, status)
 		}
@@ -50,7 +55,8 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	secretary.extractText("closed", closed, 3)
 
 	if got := delegate.search("REPORT 7", ""); formatSearchHits(got) != "d1/7" || got.Exact || got.Next != 0 || got.Unsearched != nil ||
-		got.Hits[0].Hash != open || got.Hits[0].Item != "open" || got.Hits[0].Version != 1 || got.Hits[0].Match != "report 7" || got.Hits[0].Boxes[0] != [4]float64{72, 72, 200, 84} {
+		got.Hits[0].Hash != open || got.Hits[0].Item != "open" || got.Hits[0].Version != 1 ||
+		got.Hits[0].Match != "report 7" || got.Hits[0].Boxes[0] != [4]float64{72, 72, 200, 84} {
 		t.Errorf("report 7: %+v", got)
 	}
 	if got := formatSearchHits(delegate.search("report", "&item=open&hash="+open)); strings.Count(got, "d1/") != 20 {
@@ -66,7 +72,16 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 		delegate.expectError("GET", "/v1/meetings/m1/search?q=personnel"+bad, nil, 404, protocol.CodeNotFound)
 	}
 	delegate.expectError("GET", "/v1/meetings/none/search?q=a", nil, 404, protocol.CodeNotFound)
-	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=%ff", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&from=x", "?q=a&from=99999999999999999999"} {
+	for _, bad := range []string{
+		"",
+		"?q=",
+		"?q=%20-%20",
+		"?q=%ff",
+		"?q=" + strings.Repeat("a", 201),
+		"?q=a&from=-1",
+		"?q=a&from=x",
+		"?q=a&from=99999999999999999999",
+	} {
 		delegate.expectError("GET", "/v1/meetings/m1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
 	newSignedInDevice(t, r, "").expectError("GET", "/v1/meetings/m1/search?q=a", nil, 401, protocol.CodeSignInRequired)

@@ -160,7 +160,8 @@ func TestStricterProfileNeedsWorkingSecondFactor(t *testing.T) { // [G30] [G32]
 	s.setProfile(security.Level3)
 	socket.waitForClose()
 	if withoutCode.isSignedIn() || !s.admin.isSignedIn() || !chair.isSignedIn() {
-		t.Errorf("signed in: administrator without code %t, with code %t, chair %t", withoutCode.isSignedIn(), s.admin.isSignedIn(), chair.isSignedIn())
+		t.Errorf("signed in: administrator without code %t, with code %t, chair %t",
+			withoutCode.isSignedIn(), s.admin.isSignedIn(), chair.isSignedIn())
 	}
 	s.setProfile(security.Standard)
 	newSignedInDevice(t, r, servertest.Delegate)
@@ -199,7 +200,15 @@ func TestServerAcceptsCodeFromOathtool(t *testing.T) { // [G32]
 	prereq.RequirePrograms(t, "oathtool")
 	s := newStrictRoom(t, servertest.New(t), security.Level2)
 	s.AdvanceClock(time.Hour)
-	code, err := exec.CommandContext(t.Context(), "oathtool", "--totp", "--base32", "--now", "@"+strconv.FormatInt(s.Now().Unix(), 10), s.totpSecret).Output()
+	code, err := exec.CommandContext(
+		t.Context(),
+		"oathtool",
+		"--totp",
+		"--base32",
+		"--now",
+		"@"+strconv.FormatInt(s.Now().Unix(), 10),
+		s.totpSecret,
+	).Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -208,7 +217,13 @@ func TestServerAcceptsCodeFromOathtool(t *testing.T) { // [G32]
 
 func TestAdministratorPasswordExpires(t *testing.T) { // [G31] [G32]
 	s := newStrictRoom(t, servertest.New(t), security.Level2)
-	s.admin.expectError("PUT", "/v1/people/secretary/pin", protocol.ChangePINRequest{Old: adminPassword, New: "49381720"}, http.StatusForbidden, protocol.CodeWeakPassword)
+	s.admin.expectError(
+		"PUT",
+		"/v1/people/secretary/pin",
+		protocol.ChangePINRequest{Old: adminPassword, New: "49381720"},
+		http.StatusForbidden,
+		protocol.CodeWeakPassword,
+	)
 	s.AdvanceClock(58 * oneDay)
 	late, _ := s.signIn(adminSignIn(s.nextCode()))
 	s.AdvanceClock(3 * oneDay)
@@ -378,7 +393,10 @@ func TestUnusedAccountsAreLocked(t *testing.T) { // [G34] [G36]
 		t.Errorf("%+v, want created %v and used %v", a, created, used)
 	}
 	file := admin.readText("GET", "/v1/accounts?format=csv", "", nil)
-	for _, want := range []string{"Quản trị,secretary,Trần Thu Vân,Đang hoạt động,,TOTP,", "Người dùng,delegate,Lưu Thị Hoài Ngân,Đã khóa,"} {
+	for _, want := range []string{
+		"Quản trị,secretary,Trần Thu Vân,Đang hoạt động,,TOTP,",
+		"Người dùng,delegate,Lưu Thị Hoài Ngân,Đã khóa,",
+	} {
 		if !strings.Contains(file, want) {
 			t.Errorf("no %q in\n%s", want, file)
 		}
@@ -421,7 +439,13 @@ func TestConsoleUnlocksAdministrator(t *testing.T) {
 func TestUnlockChecksPIN(t *testing.T) { // [G35]
 	d := newSignedInDevice(t, servertest.New(t), servertest.Chair)
 	for range 5 {
-		d.expectError("POST", "/v1/sessions/current/unlock", protocol.UnlockRequest{PIN: ownPIN}, http.StatusUnauthorized, protocol.CodeWrongPIN)
+		d.expectError(
+			"POST",
+			"/v1/sessions/current/unlock",
+			protocol.UnlockRequest{PIN: ownPIN},
+			http.StatusUnauthorized,
+			protocol.CodeWrongPIN,
+		)
 	}
 	d.room.AdvanceClock(time.Minute)
 	status := d.callJSON("POST", "/v1/sessions/current/unlock", protocol.UnlockRequest{PIN: servertest.PIN}, nil)

@@ -89,7 +89,11 @@ func TestServerLocksIdlePages(t *testing.T) { // [G35]
 	browser.signIn(servertest.Delegate)
 	expectLockAfter(time.Hour, "/read", false)
 	newStrictRoom(t, r, security.Level2)
-	browser.send("/read/sign-in", url.Values{"person": {servertest.Delegate}, "pin": {servertest.PIN}, "new_pin": {ownPIN}, "again": {ownPIN}}, browser.baseURL)
+	browser.send(
+		"/read/sign-in",
+		url.Values{"person": {servertest.Delegate}, "pin": {servertest.PIN}, "new_pin": {ownPIN}, "again": {ownPIN}},
+		browser.baseURL,
+	)
 	expectLockAfter(14*time.Minute, "/read", false)
 	expectLockAfter(14*time.Minute, "/read/"+testMeetingID+"/now", false) // it reloads itself, so it is not input
 	expectLockAfter(2*time.Minute, "/read", true)

@@ -46,7 +46,11 @@ func TestSignInAuditLog(t *testing.T) {
 		counts[l.What+" "+l.Person+" "+l.Name] += max(l.Times, 1)
 	}
 	for what, want := range map[string]int{
-		"signed_in secretary Trần Thu Vân": 1, "signed_in chair Đỗ Khắc Tường": 1, "refused chair Đỗ Khắc Tường": 2, "refused  ": 1, "pin_renewed guest Châu Bảo Toàn": 1,
+		"signed_in secretary Trần Thu Vân": 1,
+		"signed_in chair Đỗ Khắc Tường":    1,
+		"refused chair Đỗ Khắc Tường":      2,
+		"refused  ":                        1,
+		"pin_renewed guest Châu Bảo Toàn":  1,
 	} {
 		if counts[what] != want {
 			t.Errorf("%q: %d, want %d", what, counts[what], want)
@@ -56,14 +60,23 @@ func TestSignInAuditLog(t *testing.T) {
 		t.Errorf("%v", counts)
 	}
 	got := admin.listSignIns("person=chair&refused=1")
-	if len(got) != 2 || got[0].Device.Name != "=Máy 12" || got[0].From != protocol.SignInFromServer || got[0].Code != protocol.CodeWrongPIN {
+	if len(got) != 2 ||
+		got[0].Device.Name != "=Máy 12" ||
+		got[0].From != protocol.SignInFromServer ||
+		got[0].Code != protocol.CodeWrongPIN {
 		t.Errorf("%+v", got)
 	}
 	if got := admin.listSignIns("to=2020-01-01"); len(got) != 0 {
 		t.Errorf("records before 2020 = %+v, want none", got)
 	}
 	admin.expectError("GET", "/v1/audit?category=sign_in,guessing&from=1/2/2026", nil, http.StatusBadRequest, protocol.CodeInvalid)
-	newSignedInDevice(t, r, servertest.Delegate).expectError("GET", "/v1/audit?category=sign_in", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+	newSignedInDevice(t, r, servertest.Delegate).expectError(
+		"GET",
+		"/v1/audit?category=sign_in",
+		nil,
+		http.StatusForbidden,
+		protocol.CodeNotAllowed,
+	)
 
 	resp := admin.do("GET", "/v1/audit?category=sign_in,guessing&format=csv", nil, nil)
 	defer func() { _ = resp.Body.Close() }()

@@ -55,7 +55,12 @@ type signingReply struct {
 }
 
 func (f *officialFixture) beginSigning(d *testDevice, role official.SignerRole, id signtest.Identity) (out signingReply) {
-	d.callJSON("POST", f.path(minutesRef, "/signing"), protocol.BeginSigning{SigningTarget: f.signingTarget(role), Certificates: id.Chain()}, &out)
+	d.callJSON(
+		"POST",
+		f.path(minutesRef, "/signing"),
+		protocol.BeginSigning{SigningTarget: f.signingTarget(role), Certificates: id.Chain()},
+		&out,
+	)
 	return out
 }
 
@@ -78,7 +83,12 @@ func (f *officialFixture) signWithKey(d *testDevice, role official.SignerRole, i
 }
 
 func (f *officialFixture) uploadSigned(d *testDevice, file []byte) (code string) {
-	resp := d.do("POST", f.path(minutesRef, "/signed")+"&version=1", bytes.NewReader(file), map[string]string{"Content-Type": "application/pdf"})
+	resp := d.do(
+		"POST",
+		f.path(minutesRef, "/signed")+"&version=1",
+		bytes.NewReader(file),
+		map[string]string{"Content-Type": "application/pdf"},
+	)
 	defer resp.Body.Close()
 	var problem protocol.Problem
 	if err := json.NewDecoder(resp.Body).Decode(&problem); err != nil {
@@ -112,8 +122,18 @@ func TestMinutesAreSignedSealedAndIssued(t *testing.T) { // [O11] [O12]
 	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
 	sealing := f.beginSigning(f.secretary, official.Seal, officeKey)
 	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 12})
-	f.wantSigned("seal with the old number", f.finishSigning(f.secretary, sealing, officeKey), protocol.CodeSigningOutdated, "chair secretary")
-	f.wantSigned("seal with her own key", f.signWithKey(f.secretary, official.Seal, secretaryKey), protocol.CodeCertificateReused, "chair secretary")
+	f.wantSigned(
+		"seal with the old number",
+		f.finishSigning(f.secretary, sealing, officeKey),
+		protocol.CodeSigningOutdated,
+		"chair secretary",
+	)
+	f.wantSigned(
+		"seal with her own key",
+		f.signWithKey(f.secretary, official.Seal, secretaryKey),
+		protocol.CodeCertificateReused,
+		"chair secretary",
+	)
 	f.wantSigned("seal", f.signWithKey(f.secretary, official.Seal, officeKey), "", "chair secretary seal")
 	v := f.step(f.secretary, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.latestMinutes().LatestFile().Hash})
 	signtest.CheckWithPdfsig(t, f.read(f.delegate, minutesRef, v.LatestFile().Hash), 4)
@@ -131,9 +151,19 @@ func TestMinutesAreSignedSealedAndIssued(t *testing.T) { // [O11] [O12]
 func TestRefusedSignaturesLeaveTheDocumentUnchanged(t *testing.T) { // [O11] [O12]
 	f := newApprovedMinutes(t, servertest.New(t))
 	approved := f.latestFile()
-	f.wantSigned("expired", f.signWithKey(f.chair, official.ChairSigner, signtest.NewExpired("An", signtest.ECDSA())), protocol.CodeCertificateExpired, "")
+	f.wantSigned(
+		"expired",
+		f.signWithKey(f.chair, official.ChairSigner, signtest.NewExpired("An", signtest.ECDSA())),
+		protocol.CodeCertificateExpired,
+		"",
+	)
 	f.wantSigned("the chair as secretary", f.signWithKey(f.chair, official.SecretarySigner, chairKey), protocol.CodeNotAllowed, "")
-	f.wantSigned("the chair's key in the secretary's place", f.signWithKey(f.secretary, official.SecretarySigner, chairKey), protocol.CodeCertificateReused, "")
+	f.wantSigned(
+		"the chair's key in the secretary's place",
+		f.signWithKey(f.secretary, official.SecretarySigner, chairKey),
+		protocol.CodeCertificateReused,
+		"",
+	)
 	f.wantSigned("unsigned upload", f.uploadSigned(f.chair, approved), protocol.CodeSignatureMissing, "")
 	f.wantSigned("another file", f.uploadSigned(f.chair, servertest.PDF("other", 1)), protocol.CodeSignedFileDiffers, "")
 

@@ -69,7 +69,11 @@ func TestSocketDeliversPageTurns(t *testing.T) {
 		}
 	}
 	// After reconnecting, the client receives only the missed events.
-	again := delegate.connect(protocol.Position{Stream: open, Epoch: epoch, Seq: seq[open] - 1}, protocol.Position{Stream: open, Epoch: "another", Seq: seq[open]})
+	again := delegate.connect(protocol.Position{Stream: open, Epoch: epoch, Seq: seq[open] - 1}, protocol.Position{
+		Stream: open,
+		Epoch:  "another",
+		Seq:    seq[open],
+	})
 	if m := again.readUntil(protocol.TypeStream); m.Snapshot != nil || len(m.Events) != 1 || m.Events[0].Seq != seq[open] {
 		t.Errorf("resumed with %+v", m)
 	}
@@ -123,17 +127,34 @@ func TestSocketRefusesCommandsFromWrongRoles(t *testing.T) {
 	chair.runCommand("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
 	for _, who := range []string{servertest.Delegate, servertest.Guest, servertest.Screen} {
 		s := newSignedInDevice(t, r, who).connect()
-		for n, cmd := range []meeting.Command{meeting.EndSitting{}, meeting.Close{}, meeting.Publish{},
-			meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 2}}, meeting.RecallFollowers{Item: "open"},
-			meeting.AddItem{ID: "x", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "x"}}, meeting.SetItemState{Item: "open", To: meeting.Done},
-			meeting.GivePresenter{Item: "open", To: meeting.PersonID(who)}, meeting.AllowActing{Person: meeting.PersonID(who), On: true},
-			meeting.AttachDocument{Item: "open", Document: "x", Title: "x", Hash: strings.Repeat("a", 64), Name: "x.pdf"}} {
-			s.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("r%d", n), Stream: "meeting/m1", Body: encodeCommand(t, cmd)})
+		for n, cmd := range []meeting.Command{
+			meeting.EndSitting{},
+			meeting.Close{},
+			meeting.Publish{},
+			meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 2}},
+			meeting.RecallFollowers{Item: "open"},
+			meeting.AddItem{ID: "x", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "x"}},
+			meeting.SetItemState{Item: "open", To: meeting.Done},
+			meeting.GivePresenter{Item: "open", To: meeting.PersonID(who)},
+			meeting.AllowActing{Person: meeting.PersonID(who), On: true},
+			meeting.AttachDocument{Item: "open", Document: "x", Title: "x", Hash: strings.Repeat("a", 64), Name: "x.pdf"},
+		} {
+			s.send(protocol.Message{
+				Type:    protocol.TypeCommand,
+				Command: fmt.Sprintf("r%d", n),
+				Stream:  "meeting/m1",
+				Body:    encodeCommand(t, cmd),
+			})
 			if m := s.readUntil(protocol.TypeCommandRefused); m.Code != protocol.CodeNotAllowed && m.Code != protocol.CodeNotFound {
 				t.Errorf("%s by %s: %+v", cmd.Kind(), who, m)
 			}
 		}
-		s.send(protocol.Message{Type: protocol.TypeCommand, Command: "r", Stream: "meeting/new", Body: encodeCommand(t, meeting.Create{Description: meeting.Description{Title: "x"}})})
+		s.send(protocol.Message{
+			Type:    protocol.TypeCommand,
+			Command: "r",
+			Stream:  "meeting/new",
+			Body:    encodeCommand(t, meeting.Create{Description: meeting.Description{Title: "x"}}),
+		})
 		if m := s.readUntil(protocol.TypeCommandRefused); m.Code != protocol.CodeNotAllowed {
 			t.Errorf("create by %s: %+v", who, m)
 		}
@@ -149,14 +170,31 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 		send func(s *testWebSocket)
 		code int
 	}{
-		"not JSON":        {func(s *testWebSocket) { _ = s.ws.WriteMessage(websocket.TextMessage, []byte("{")) }, protocol.CloseInvalidMessage},
-		"binary":          {func(s *testWebSocket) { _ = s.ws.WriteMessage(websocket.BinaryMessage, []byte("{}")) }, protocol.CloseInvalidMessage},
-		"10 MB":           {func(s *testWebSocket) { _ = s.ws.WriteMessage(websocket.TextMessage, make([]byte, 10<<20)) }, protocol.CloseInvalidMessage},
-		"no hello":        {func(s *testWebSocket) { s.send(protocol.Message{Type: protocol.TypeSubscribe}) }, protocol.CloseInvalidMessage},
-		"another version": {func(s *testWebSocket) { h := hello; h.Version = 99; s.send(h) }, protocol.CloseVersionMismatch},
-		"client is no id": {func(s *testWebSocket) { h := hello; h.ClientID = "a b"; s.send(h) }, protocol.CloseInvalidMessage},
-		"unknown kind":    {func(s *testWebSocket) { s.send(hello); s.send(protocol.Message{Type: "surprise"}) }, protocol.CloseInvalidMessage},
-		"hello twice":     {func(s *testWebSocket) { s.send(hello); s.send(hello) }, protocol.CloseInvalidMessage},
+		"not JSON": {func(s *testWebSocket) { _ = s.ws.WriteMessage(websocket.TextMessage, []byte("{")) }, protocol.CloseInvalidMessage},
+		"binary":   {func(s *testWebSocket) { _ = s.ws.WriteMessage(websocket.BinaryMessage, []byte("{}")) }, protocol.CloseInvalidMessage},
+		"10 MB": {
+			func(s *testWebSocket) { _ = s.ws.WriteMessage(websocket.TextMessage, make([]byte, 10<<20)) },
+			protocol.CloseInvalidMessage,
+		},
+		"no hello": {func(s *testWebSocket) { s.send(protocol.Message{Type: protocol.TypeSubscribe}) }, protocol.CloseInvalidMessage},
+		"another version": {func(s *testWebSocket) {
+			h := hello
+			h.Version = 99
+			s.send(h)
+		}, protocol.CloseVersionMismatch},
+		"client is no id": {func(s *testWebSocket) {
+			h := hello
+			h.ClientID = "a b"
+			s.send(h)
+		}, protocol.CloseInvalidMessage},
+		"unknown kind": {func(s *testWebSocket) {
+			s.send(hello)
+			s.send(protocol.Message{Type: "surprise"})
+		}, protocol.CloseInvalidMessage},
+		"hello twice": {func(s *testWebSocket) {
+			s.send(hello)
+			s.send(hello)
+		}, protocol.CloseInvalidMessage},
 		"command is no id": {func(s *testWebSocket) {
 			s.send(hello)
 			s.send(protocol.Message{Type: protocol.TypeCommand, Command: "a/b"})
@@ -207,7 +245,10 @@ func TestSocketTickets(t *testing.T) { // [M2]
 		d.expectError("GET", "/v1/socket?ticket="+used, nil, http.StatusServiceUnavailable, protocol.CodeUnavailable)
 	}
 	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
-	_, resp, err := dialer.Dial("wss"+r.URL[5:]+"/v1/socket", http.Header{"Authorization": {"Bearer " + d.token}, "Origin": {"https://evil.example"}})
+	_, resp, err := dialer.Dial("wss"+r.URL[5:]+"/v1/socket", http.Header{
+		"Authorization": {"Bearer " + d.token},
+		"Origin":        {"https://evil.example"},
+	})
 	if err == nil || resp == nil || resp.StatusCode != http.StatusForbidden {
 		t.Errorf("a foreign page opened a socket: %v", err)
 	}
@@ -222,7 +263,11 @@ func TestRestrictingItemUnsubscribesOtherReaders(t *testing.T) {
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: protocol.ItemStream("m1", "open")})
 	s.readUntil(protocol.TypeStream)
-	secretary.runCommand("m1", meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair, servertest.Secretary}})
+	secretary.runCommand("m1", meeting.SetAudience{
+		ID:         "open",
+		Restricted: true,
+		Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
+	})
 	if m := s.readUntil(protocol.TypeStreamAccessLost); m.Stream != protocol.ItemStream("m1", "open") {
 		t.Errorf("%+v", m)
 	}
@@ -237,9 +282,17 @@ func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	s := delegate.connect(protocol.Position{Stream: "meeting/m1"})
 	s.readUntil(protocol.TypeStream)
 	c := chair.connect()
-	for want, failure := range map[string]error{protocol.CodeStorageFull: engine.ErrStorageFull, protocol.CodeUnavailable: errors.New("the cable is out")} {
+	for want, failure := range map[string]error{
+		protocol.CodeStorageFull: engine.ErrStorageFull,
+		protocol.CodeUnavailable: errors.New("the cable is out"),
+	} {
 		r.EventLog().FailNext(failure)
-		c.send(protocol.Message{Type: protocol.TypeCommand, Command: "x" + want, Stream: "meeting/m1", Body: encodeCommand(t, meeting.OpenSitting{})})
+		c.send(protocol.Message{
+			Type:    protocol.TypeCommand,
+			Command: "x" + want,
+			Stream:  "meeting/m1",
+			Body:    encodeCommand(t, meeting.OpenSitting{}),
+		})
 		if m := c.readUntil(protocol.TypeCommandRefused); m.Code != want {
 			t.Errorf("%v: %+v", failure, m)
 		}
@@ -302,7 +355,12 @@ func TestSlowReaderDoesNotBlockOthers(t *testing.T) {
 			_ = tcp.SetReadBuffer(4 << 10)
 		}
 	}
-	slow.send(protocol.Message{Type: protocol.TypeHello, Version: 1, ClientID: "slow", StreamPositions: []protocol.Position{{Stream: open}}})
+	slow.send(protocol.Message{
+		Type:            protocol.TypeHello,
+		Version:         1,
+		ClientID:        "slow",
+		StreamPositions: []protocol.Position{{Stream: open}},
+	})
 	quick := newSignedInDevice(t, r, servertest.Screen).connect(protocol.Position{Stream: open})
 	quick.readUntil(protocol.TypeStream)
 	c := chair.connect(protocol.Position{Stream: open})
@@ -323,8 +381,12 @@ func TestSlowReaderDoesNotBlockOthers(t *testing.T) {
 		}
 	}()
 	for n := range 40 {
-		c.send(protocol.Message{Type: protocol.TypeCommand, Command: fmt.Sprintf("p%d", n), Stream: open,
-			Body: encodeCommand(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: n%20 + 1}})})
+		c.send(protocol.Message{
+			Type:    protocol.TypeCommand,
+			Command: fmt.Sprintf("p%d", n),
+			Stream:  open,
+			Body:    encodeCommand(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: n%20 + 1}}),
+		})
 		c.readUntil(protocol.TypeCommandDone)
 	}
 	for quick.readUntil(protocol.TypeEvent).Command != "p39" { // every page turn reaches the projector

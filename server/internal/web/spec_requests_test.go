@@ -38,13 +38,19 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 	addSpecUnit(admin, personAn)
 	hash := admin.upload("a.pdf", servertest.PDF("turned", 3)).Hash
 	admin.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
-	admin.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: personAn, Roles: []meeting.Role{meeting.Chair}}})
+	admin.runCommand(testMeetingID, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: personAn, Roles: []meeting.Role{meeting.Chair}},
+	})
 	admin.runCommand(testMeetingID, meeting.AddItem{ID: "i-03", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	admin.runCommand(testMeetingID, meeting.AttachDocument{Item: "i-03", Document: "d-1", Hash: hash, Name: "a.pdf"})
 
-	fill := strings.NewReplacer("{meeting}", testMeetingID, "{item}", "i-03", "{hash}", hash, "{list}", "positions", "{rule}", "r-1", "{group}", "g-1", "{account}", "a-1", "{webhook}", "w-1", "{year}", "2028")
+	fill := strings.NewReplacer(
+		"{meeting}", testMeetingID, "{item}", "i-03", "{hash}", hash, "{list}", "positions", "{rule}", "r-1",
+		"{group}", "g-1", "{account}", "a-1", "{webhook}", "w-1", "{year}", "2028",
+	)
 	requests := 0
-	for _, m := range regexp.MustCompile("(?m)^\\| `((?:POST|PUT) [^`]*)` \\| ([A-Z][A-Za-z]+) \\| (\\d+)").FindAllStringSubmatch(spec.Text(t), -1) {
+	for _, m := range regexp.MustCompile("(?m)^\\| `((?:POST|PUT) [^`]*)` \\| ([A-Z][A-Za-z]+) \\| (\\d+)").
+		FindAllStringSubmatch(spec.Text(t), -1) {
 		route := m[1]
 		body := m[2]
 		want := m[3]
@@ -72,9 +78,16 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "PassageChange" {
 			continue // needs a current ETag; see report_text_test.go
 		}
-		if slices.Contains([]string{"ConfigureOfficial", "SubmitOfficial", "OfficialFile", "NumberOfficial", "IssueOfficial", "BeginSigning", "SignedDigest", "SigningTarget"}, body) ||
+		if slices.Contains(
+			[]string{
+				"ConfigureOfficial", "SubmitOfficial", "OfficialFile", "NumberOfficial", "IssueOfficial",
+				"BeginSigning", "SignedDigest", "SigningTarget",
+			},
+			body,
+		) ||
 			strings.HasSuffix(route, "/signed") {
-			continue // each step needs the result of the one before; see TestServerAcceptsSpecOfficialSteps and TestServerAcceptsSpecSigningSteps
+			// each step needs the result of the one before; see TestServerAcceptsSpecOfficialSteps and TestServerAcceptsSpecSigningSteps
+			continue
 		}
 		found := specExamplesWithLabel(t, body)
 		if body == "Person" { // SPEC.md shows it only inside other examples
@@ -111,10 +124,16 @@ func TestServerAcceptsSpecOfficialSteps(t *testing.T) { // [O5] [O6] [O7] [O8]
 	step := func(d *testDevice, name, label, hash string) {
 		now := f.room.Now().In(workday.VietnamTimeZone)
 		body := regexp.MustCompile(`[0-9a-f]{64}`).ReplaceAllString(specExamplesWithLabel(t, label)[0].body, hash)
-		body = strings.NewReplacer("2026-11-26T", now.AddDate(0, 0, 2).Format("2006-01-02T"), "2026-11-26", now.Format(time.DateOnly)).Replace(body)
+		body = strings.NewReplacer("2026-11-26T", now.AddDate(0, 0, 2).Format("2006-01-02T"), "2026-11-26", now.Format(time.DateOnly)).
+			Replace(body)
 		v = f.step(d, minutesRef, name, json.RawMessage(body))
 	}
-	f.secretary.expectStatus("PUT", f.path(minutesRef, "/settings"), json.RawMessage(specExamplesWithLabel(t, "ConfigureOfficial")[0].body), 200)
+	f.secretary.expectStatus(
+		"PUT",
+		f.path(minutesRef, "/settings"),
+		json.RawMessage(specExamplesWithLabel(t, "ConfigureOfficial")[0].body),
+		200,
+	)
 	step(f.secretary, "/submit", "SubmitOfficial", "")
 	step(f.chair, "/approve", "OfficialFile", v.File.Hash)
 	step(f.secretary, "/number", "NumberOfficial", "")
@@ -148,8 +167,20 @@ func TestServerAcceptsSpecSigningSteps(t *testing.T) { // [O12] [O13]
 		t.Fatal(err)
 	}
 	var begun, finished signingReply
-	post(f.chair, "/signing", "BeginSigning", map[string]any{"hash": f.latestMinutes().File.Hash, "certificates": chairKey.Chain(), "image": picture.Bytes()}, &begun)
-	post(f.chair, "/signing/"+begun.ID, "SignedDigest", map[string]any{"digest": begun.Digest, "signature": chairKey.Sign(begun.Digest)}, &finished)
+	post(
+		f.chair,
+		"/signing",
+		"BeginSigning",
+		map[string]any{"hash": f.latestMinutes().File.Hash, "certificates": chairKey.Chain(), "image": picture.Bytes()},
+		&begun,
+	)
+	post(
+		f.chair,
+		"/signing/"+begun.ID,
+		"SignedDigest",
+		map[string]any{"digest": begun.Digest, "signature": chairKey.Sign(begun.Digest)},
+		&finished,
+	)
 	f.wantSigned("secretary", f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey), "", "chair secretary")
 	v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 7})
 	var urls protocol.SignServiceURLs
@@ -163,7 +194,12 @@ func TestServerAcceptsSpecSigningSteps(t *testing.T) { // [O12] [O13]
 func signInToken(t *testing.T, r *servertest.Room, person, code string) string {
 	t.Helper()
 	var s protocol.Session
-	newSignedInDevice(t, r, "").callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}}, &s)
+	newSignedInDevice(t, r, "").callJSON(
+		"POST",
+		"/v1/sessions",
+		protocol.SignInRequest{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}},
+		&s,
+	)
 	return s.Token
 }
 

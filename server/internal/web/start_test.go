@@ -125,7 +125,14 @@ func TestStartPageAtLevel3(t *testing.T) { // [G31] [G33] [G35]
 	if _, page := b.open("/read"); strings.Contains(page, "Đỗ Khắc Tường") {
 		t.Error("an unapproved device sees the names")
 	}
-	form := url.Values{"name": {"Đỗ Khắc Tường"}, "pin": {servertest.PIN}, "new_pin": {ownPIN}, "again": {ownPIN}, "usage": {"personal"}, "device": {"tablet-7"}}
+	form := url.Values{
+		"name":    {"Đỗ Khắc Tường"},
+		"pin":     {servertest.PIN},
+		"new_pin": {ownPIN},
+		"again":   {ownPIN},
+		"usage":   {"personal"},
+		"device":  {"tablet-7"},
+	}
 	_, page := b.send("/read/sign-in", form, b.baseURL)
 	var list protocol.Security
 	s.admin.callJSON("GET", "/v1/security", nil, &list)
@@ -133,7 +140,8 @@ func TestStartPageAtLevel3(t *testing.T) { // [G31] [G33] [G35]
 		t.Fatalf("the page lacks the code of %+v: %s", d, page)
 	}
 	s.admin.callJSON("PUT", "/v1/security/devices/"+list.Devices[0].ID, nil, nil)
-	if _, page := b.send("/read/sign-in", form, b.baseURL); !strings.Contains(page, `data-person="`+servertest.Chair) || start.idleLimit != "300" {
+	if _, page := b.send("/read/sign-in", form, b.baseURL); !strings.Contains(page, `data-person="`+servertest.Chair) ||
+		start.idleLimit != "300" {
 		t.Fatalf("after the approval, with an idle limit of %q: %s", start.idleLimit, page)
 	}
 	client := newSignedInDevice(t, r, "")
@@ -152,7 +160,13 @@ func TestStartPageSendsTheSetupOfTOTPToTheClient(t *testing.T) { // [G32]
 		t.Fatal(err)
 	}
 	b, _ := newStartPage(t, r)
-	form := url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "new_pin": {adminPassword}, "again": {adminPassword}, "device": {"tablet-7"}}
+	form := url.Values{
+		"person":  {servertest.Secretary},
+		"pin":     {servertest.PIN},
+		"new_pin": {adminPassword},
+		"again":   {adminPassword},
+		"device":  {"tablet-7"},
+	}
 	if _, page := b.send("/read/sign-in", form, b.baseURL); strings.Count(page, "Đăng nhập cách khác") != 2 {
 		t.Errorf("the error does not name the link to the client: %s", page)
 	}
@@ -169,7 +183,11 @@ func TestListOfSeveralRunningMeetingsHasNoCheckIn(t *testing.T) { // [C20]
 		t.Fatalf("the list of one running meeting has no check-in: %s", page)
 	}
 	h.secretary.runCommand("other", meeting.Create{Description: meeting.Description{Title: "Họp giao ban"}})
-	for _, p := range []meeting.Participant{{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}, {Person: servertest.Delegate}, {Person: "voter-00"}} {
+	for _, p := range []meeting.Participant{
+		{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
+		{Person: servertest.Delegate},
+		{Person: "voter-00"},
+	} {
 		h.secretary.runCommand("other", meeting.SetParticipant{Participant: p})
 	}
 	h.secretary.runCommand("other", meeting.AddItem{ID: "first", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})

@@ -22,7 +22,12 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	chair := p.devices[servertest.Chair].connect()
 	assign := func(id string, of task.Source) {
 		t.Helper()
-		m := chair.taskCommand(servertest.Chair, id, task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Việc " + id, Assignee: task.Party{Person: servertest.Delegate}, Source: of})
+		m := chair.taskCommand(servertest.Chair, id, task.Assign{
+			Ref:         task.Ref{Task: task.ID(id)},
+			Description: "Việc " + id,
+			Assignee:    task.Party{Person: servertest.Delegate},
+			Source:      of,
+		})
 		if m.Type != protocol.TypeCommandDone {
 			t.Fatalf("%+v", m)
 		}
@@ -31,8 +36,15 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	assign("t-closed", task.Source{Meeting: testMeetingID, Item: "closed"})
 	assign("t-own", task.Source{})
 	for _, c := range []struct{ who, query, want string }{
-		{servertest.Delegate, "", "t-open t-closed t-own"}, {servertest.Chair, "&meeting=" + testMeetingID, "t-open t-closed"}, {servertest.Secretary, "", "t-open t-closed"},
-		{meetingSecretary, "", "t-open"}, {meetingSecretary, "&meeting=other", ""}, {nonParticipantAdmin, "", ""}, {servertest.Guest, "", ""}, {servertest.Chair, "&review", "t-open"}, {servertest.Secretary, "&review", "t-open"},
+		{servertest.Delegate, "", "t-open t-closed t-own"},
+		{servertest.Chair, "&meeting=" + testMeetingID, "t-open t-closed"},
+		{servertest.Secretary, "", "t-open t-closed"},
+		{meetingSecretary, "", "t-open"},
+		{meetingSecretary, "&meeting=other", ""},
+		{nonParticipantAdmin, "", ""},
+		{servertest.Guest, "", ""},
+		{servertest.Chair, "&review", "t-open"},
+		{servertest.Secretary, "&review", "t-open"},
 		{servertest.Secretary, "&review&kind=other", ""}, // tasks from a restricted item are not shown to a wider audience
 	} {
 		status, data := p.devices[c.who].readResponse("GET", "/v1/tasks?format=docx"+c.query, nil)
@@ -51,15 +63,23 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	}
 	lead := p.devices[servertest.Delegate].connect()
 	for _, step := range []string{"first", "latest"} {
-		lead.taskCommand(servertest.Delegate, step, task.Report{Ref: task.Ref{Task: "t-open"}, Message: task.Message{Step: task.StepID(step), Text: "Báo cáo " + step}})
+		lead.taskCommand(servertest.Delegate, step, task.Report{
+			Ref:     task.Ref{Task: "t-open"},
+			Message: task.Message{Step: task.StepID(step), Text: "Báo cáo " + step},
+		})
 	}
 	_, review := p.devices[servertest.Secretary].readResponse("GET", "/v1/tasks?format=docx&review", nil)
 	text := servertest.DOCXText(t, []byte(review))
 	if !strings.Contains(text, "Báo cáo latest") || strings.Contains(text, "Báo cáo first") {
 		t.Errorf("the review lacks the latest report: %s", text)
 	}
-	for who, want := range map[string]string{servertest.Secretary: "[t-closed t-open]", meetingSecretary: "[t-open]", servertest.Chair: "[]",
-		servertest.Delegate: "[]", nonParticipantAdmin: "[]"} {
+	for who, want := range map[string]string{
+		servertest.Secretary: "[t-closed t-open]",
+		meetingSecretary:     "[t-open]",
+		servertest.Chair:     "[]",
+		servertest.Delegate:  "[]",
+		nonParticipantAdmin:  "[]",
+	} {
 		var listed protocol.MeetingTasks
 		_, body := p.devices[who].readResponse("GET", "/v1/meeting-tasks", nil)
 		err := json.Unmarshal([]byte(body), &listed)
@@ -97,7 +117,12 @@ func TestTaskCalendar(t *testing.T) { // [Z9]
 	chair := newSignedInDevice(t, r, servertest.Chair).connect()
 	nobody := newSignedInDevice(t, r, servertest.Guest)
 	nobody.token = ""
-	chair.taskCommand(servertest.Chair, "k1", task.Assign{Ref: task.Ref{Task: "t-1"}, Description: "Trình phương án", Due: "2100-03-05", Assignee: task.Party{Person: servertest.Delegate}})
+	chair.taskCommand(servertest.Chair, "k1", task.Assign{
+		Ref:         task.Ref{Task: "t-1"},
+		Description: "Trình phương án",
+		Due:         "2100-03-05",
+		Assignee:    task.Party{Person: servertest.Delegate},
+	})
 	var at, next protocol.TaskCalendar
 	d.callJSON("GET", "/v1/task-calendar", nil, &at)
 	if at.Path != "" {

@@ -35,9 +35,16 @@ func TestTasksSyncBetweenDevices(t *testing.T) { // [Z1] [C1] [S1]
 	second := delegate.connect(protocol.Position{Stream: mine})
 	at := second.readUntil(protocol.TypeStream)
 	ref := task.Ref{Task: "t-1"}
-	assign := task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}, Source: task.Source{Meeting: testMeetingID, Item: "open"}}
+	assign := task.Assign{
+		Ref:         ref,
+		Description: "Trình phương án",
+		Assignee:    task.Party{Person: servertest.Delegate},
+		Source:      task.Source{Meeting: testMeetingID, Item: "open"},
+	}
 	done := first.taskCommand(servertest.Chair, "k1", assign)
-	if done.Type != protocol.TypeCommandDone || len(done.PositionsAfterCommand) != 1 || done.PositionsAfterCommand[0].Stream != protocol.TasksStream(servertest.Chair) {
+	if done.Type != protocol.TypeCommandDone ||
+		len(done.PositionsAfterCommand) != 1 ||
+		done.PositionsAfterCommand[0].Stream != protocol.TasksStream(servertest.Chair) {
 		t.Fatalf("%+v", done)
 	}
 	if e := second.readUntil(protocol.TypeEvent); e.Stream != mine || e.Seq != 1 || e.By != servertest.Chair {

@@ -47,8 +47,12 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	f.step(desk, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
 	f.wantSigned("without a connection", f.signWithKey(desk, official.Seal, officeKey), "", "secretary chair seal")
 	v := f.step(desk, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.latestMinutes().LatestFile().Hash})
-	got := fmt.Sprint(v.Revisions[0].Signatures[0].Timestamped, v.Revisions[1].Signatures[0].Timestamped, v.Revisions[2].Signatures[0].Timestamped,
-		v.LacksTimestamp())
+	got := fmt.Sprint(
+		v.Revisions[0].Signatures[0].Timestamped,
+		v.Revisions[1].Signatures[0].Timestamped,
+		v.Revisions[2].Signatures[0].Timestamped,
+		v.LacksTimestamp(),
+	)
 	if got != "false true false true" {
 		t.Errorf("timestamps of the three signatures, and whether one lacks: %s", got)
 	}
@@ -67,7 +71,10 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	later := f.step(desk, minutesRef, "/timestamp", protocol.OfficialFile{Version: 1})
 	issued := f.read(f.delegate, minutesRef, v.LatestFile().Hash)
 	extended := f.read(f.delegate, minutesRef, later.ArchivalFile().Hash)
-	if later.LacksTimestamp() || later.LatestFile() != v.LatestFile() || len(extended) <= len(issued) || !bytes.HasPrefix(extended, issued) {
+	if later.LacksTimestamp() ||
+		later.LatestFile() != v.LatestFile() ||
+		len(extended) <= len(issued) ||
+		!bytes.HasPrefix(extended, issued) {
 		t.Errorf("extended from %d to %d bytes: %+v", len(issued), len(extended), later.Extension)
 	}
 
@@ -153,7 +160,10 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 	// A backdated package without the minutes would look like this one.
 	wantTexts(t, problems(early), "the package lacks")
 
-	f.secretary.makeConfidential(f.secretary.upload("a.pdf", f.read(f.secretary, minutesRef, issued.LatestFile().Hash)).Hash, meeting.Handling{NoDownload: true})
+	f.secretary.makeConfidential(
+		f.secretary.upload("a.pdf", f.read(f.secretary, minutesRef, issued.LatestFile().Hash)).Hash,
+		meeting.Handling{NoDownload: true},
+	)
 	archive, _ = f.secretary.export(archiveRequest)
 	if problems(archive) != "" {
 		t.Errorf("a package without confidential minutes: %s", problems(archive))

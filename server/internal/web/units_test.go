@@ -20,11 +20,27 @@ import (
 func newUnits(t *testing.T, r *servertest.Room) (admin, head *testDevice) {
 	admin = newSignedInDevice(t, r, servertest.Secretary)
 	head = newSignedInDevice(t, r, servertest.Guest)
-	admin.expectStatus("POST", "/v1/organization/changes", org.Change{
-		Units: []org.Unit{{ID: "finance", Name: "Phòng Tài chính", Admins: []org.PersonID{servertest.Guest}}, {ID: "health", Name: "Trạm Y tế"}}}, http.StatusNoContent)
-	head.expectStatus("POST", "/v1/organization/changes", org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Thanh tra"}}}, http.StatusNoContent)
-	head.expectStatus("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "auditor", Name: "Vũ Thị Chi"}, PIN: servertest.PIN,
-		Positions: []org.Position{{Unit: "audit"}}}, http.StatusCreated)
+	admin.expectStatus(
+		"POST",
+		"/v1/organization/changes",
+		org.Change{
+			Units: []org.Unit{
+				{ID: "finance", Name: "Phòng Tài chính", Admins: []org.PersonID{servertest.Guest}},
+				{ID: "health", Name: "Trạm Y tế"},
+			}},
+		http.StatusNoContent,
+	)
+	head.expectStatus(
+		"POST",
+		"/v1/organization/changes",
+		org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Thanh tra"}}},
+		http.StatusNoContent,
+	)
+	head.expectStatus("POST", "/v1/people", protocol.CreatePersonRequest{
+		Person:    roster.Person{ID: "auditor", Name: "Vũ Thị Chi"},
+		PIN:       servertest.PIN,
+		Positions: []org.Position{{Unit: "audit"}},
+	}, http.StatusCreated)
 	return admin, head
 }
 
@@ -38,13 +54,24 @@ func (d *testDevice) expectStatus(method, path string, body any, want int) {
 func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
 	r := servertest.New(t)
 	admin, head := newUnits(t, r)
-	head.expectStatus("POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: "x", Name: "X"}, PIN: servertest.PIN}, http.StatusForbidden)
+	head.expectStatus(
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: roster.Person{ID: "x", Name: "X"}, PIN: servertest.PIN},
+		http.StatusForbidden,
+	)
 	head.expectStatus("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: servertest.PIN}, http.StatusForbidden)
 	head.expectStatus("PUT", "/v1/people/"+servertest.Chair+"/lock", protocol.AccountLock{On: true}, http.StatusForbidden)
 	head.expectStatus("PUT", "/v1/people/auditor/pin", protocol.ChangePINRequest{New: servertest.PIN}, http.StatusNoContent)
 
 	auditor := newSignedInDevice(t, r, "auditor")
-	head.expectError("PUT", "/v1/people/auditor/pin", protocol.ChangePINRequest{New: "830571"}, http.StatusForbidden, protocol.CodeAccountProtected)
+	head.expectError(
+		"PUT",
+		"/v1/people/auditor/pin",
+		protocol.ChangePINRequest{New: "830571"},
+		http.StatusForbidden,
+		protocol.CodeAccountProtected,
+	)
 	socket := auditor.connect()
 	head.expectStatus("PUT", "/v1/people/auditor/lock", protocol.AccountLock{On: true}, http.StatusNoContent)
 	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
@@ -67,11 +94,16 @@ func TestUnitAdministratorCannotAddADouble(t *testing.T) { // [U3]
 	r.AddOffice()
 	admin, head := newUnits(t, r)
 	request := func(id roster.PersonID, name string) protocol.CreatePersonRequest {
-		return protocol.CreatePersonRequest{Person: roster.Person{ID: id, Name: name}, PIN: servertest.PIN, Positions: []org.Position{{Unit: "audit", Title: "Chủ tịch"}}}
+		return protocol.CreatePersonRequest{
+			Person:    roster.Person{ID: id, Name: name},
+			PIN:       servertest.PIN,
+			Positions: []org.Position{{Unit: "audit", Title: "Chủ tịch"}},
+		}
 	}
 	for _, name := range []string{"Đỗ Khắc Tường", "ĐỖ KHẮC TƯỜNG.", "Do Khac Tuong", "Ông Đỗ Khắc Tường (Chủ tịch)", "Đỗ Khắc-Tường 2",
 		"Đỗ Khắc Tường Chủ tịch", "Đỗ Khắc Tườn\u0261", "Ðỗ Khắc Tường", "Đỗ \u041ahắc Tường"} {
-		if head.callJSON("POST", "/v1/people", request("double", name), nil) < 400 || head.callJSON("PUT", "/v1/people/auditor", roster.Person{Name: name}, nil) < 400 {
+		if head.callJSON("POST", "/v1/people", request("double", name), nil) < 400 ||
+			head.callJSON("PUT", "/v1/people/auditor", roster.Person{Name: name}, nil) < 400 {
 			t.Fatalf("%q was accepted", name)
 		}
 	}
@@ -87,7 +119,12 @@ func TestUnitAdministratorCannotRedirectMail(t *testing.T) { // [U3]
 	own := roster.Contact{Mail: "chi@example.org"}
 	admin.expectStatus("PUT", "/v1/people/auditor/contact", own, http.StatusOK)
 	person := r.Services().Registry.Roster().State().People["auditor"]
-	head.callJSON("POST", "/v1/people", protocol.CreatePersonRequest{Person: person, Contact: roster.Contact{Mail: "head@example.org"}}, nil)
+	head.callJSON(
+		"POST",
+		"/v1/people",
+		protocol.CreatePersonRequest{Person: person, Contact: roster.Contact{Mail: "head@example.org"}},
+		nil,
+	)
 	if contacts, err := r.Services().Mail.Contacts(t.Context()); contacts["auditor"] != own {
 		t.Errorf("contact %+v, %v", contacts["auditor"], err)
 	}
@@ -98,7 +135,9 @@ func TestUnitMeetingsByRoleAndViewer(t *testing.T) { // [U10] [U6] [U1]
 	admin, head := newUnits(t, r)
 	create := func(id string, host org.UnitID, commands ...meeting.Command) {
 		admin.runCommand(id, meeting.Create{Description: meeting.Description{Title: id, HostUnit: host}})
-		admin.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+		admin.runCommand(id, meeting.SetParticipant{
+			Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
+		})
 		for _, c := range commands {
 			admin.runCommand(id, c)
 		}
@@ -155,7 +194,13 @@ func TestUnitAdministratorCannotTakeOverPrivilegedAccounts(t *testing.T) { // [U
 		return meeting.SetParticipant{Participant: p}
 	}
 	named := meeting.NameAttendees{Unit: "finance", People: []meeting.PersonID{"auditor"}}
-	restricted := meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}, Restricted: true, Audience: named.People}
+	restricted := meeting.AddItem{
+		ID:         "i",
+		Type:       meeting.ItemReport,
+		Details:    meeting.ItemDetails{Title: "Nhân sự"},
+		Restricted: true,
+		Audience:   named.People,
+	}
 	for name, test := range map[string]struct {
 		inMeeting, inLibrary []meeting.Command
 		isManageable         bool
@@ -170,7 +215,10 @@ func TestUnitAdministratorCannotTakeOverPrivilegedAccounts(t *testing.T) { // [U
 		t.Run(name, func(t *testing.T) {
 			r := servertest.New(t)
 			admin, head := newUnits(t, r)
-			for _, c := range append([]meeting.Command{meeting.Create{Description: meeting.Description{Title: "Họp"}}, meeting.InviteUnit{Unit: "finance"}}, test.inMeeting...) {
+			for _, c := range append([]meeting.Command{
+				meeting.Create{Description: meeting.Description{Title: "Họp"}},
+				meeting.InviteUnit{Unit: "finance"},
+			}, test.inMeeting...) {
 				admin.runCommand("m", c)
 			}
 			for _, c := range test.inLibrary {
@@ -208,8 +256,12 @@ func TestInvitedUnitIsMailedOnce(t *testing.T) { // [U6]
 		r.Stop()
 		r.Start()
 	}
-	restartAfter(meeting.Create{Description: meeting.Description{Title: "Họp"}}, meeting.InviteUnit{Unit: "audit"}, meeting.InviteUnit{Unit: "health"},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+	restartAfter(
+		meeting.Create{Description: meeting.Description{Title: "Họp"}},
+		meeting.InviteUnit{Unit: "audit"},
+		meeting.InviteUnit{Unit: "health"},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}},
+	)
 	f.wantEmails()
 	restartAfter(meeting.Publish{})
 	f.wantEmails(servertest.Guest)
@@ -222,15 +274,38 @@ func TestOnlyMeetingsStillToBeHeldFollowTheOffice(t *testing.T) { // [U2] [U7]
 	admin, _ := newUnits(t, r)
 	admin.expectStatus("PUT", "/v1/halls", roster.SetHall{ID: "a", Name: "Phòng A"}, http.StatusNoContent)
 	for id, days := range map[string]int{"past": -3, "next": 3} {
-		admin.runCommand(id, meeting.Create{Description: meeting.Description{Title: id, Place: "phòng a", Starts: r.Now().AddDate(0, 0, days)}})
-		admin.runCommand(id, meeting.SetParticipant{Participant: meeting.Participant{Person: "auditor", Roles: []meeting.Role{meeting.Chair}}})
-		admin.runCommand(id, meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", UnitID: "audit"}})
+		admin.runCommand(id, meeting.Create{
+			Description: meeting.Description{Title: id, Place: "phòng a", Starts: r.Now().AddDate(0, 0, days)},
+		})
+		admin.runCommand(id, meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "auditor", Roles: []meeting.Role{meeting.Chair}},
+		})
+		admin.runCommand(id, meeting.AddItem{
+			ID:      "i",
+			Type:    meeting.ItemReport,
+			Details: meeting.ItemDetails{Title: "Báo cáo", UnitID: "audit"},
+		})
 		admin.runCommand(id, meeting.Publish{})
 	}
 	admin.expectStatus("PUT", "/v1/halls", roster.SetHall{ID: "a", Name: "Phòng B"}, http.StatusNoContent)
-	admin.expectStatus("POST", "/v1/organization/changes", org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Kiểm tra"}}}, http.StatusNoContent)
-	admin.expectStatus("PUT", "/v1/people/auditor", roster.Person{Name: "Vũ Thị Chi", Honorific: roster.Madam, Position: "Giám đốc", Unit: "Sở Mới"}, http.StatusOK)
-	admin.expectStatus("PUT", "/v1/people/auditor", roster.Person{Name: "Vũ Thị Chí", Honorific: roster.Madam, Position: "Giám đốc", Unit: "Sở Mới"}, http.StatusOK)
+	admin.expectStatus(
+		"POST",
+		"/v1/organization/changes",
+		org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Kiểm tra"}}},
+		http.StatusNoContent,
+	)
+	admin.expectStatus(
+		"PUT",
+		"/v1/people/auditor",
+		roster.Person{Name: "Vũ Thị Chi", Honorific: roster.Madam, Position: "Giám đốc", Unit: "Sở Mới"},
+		http.StatusOK,
+	)
+	admin.expectStatus(
+		"PUT",
+		"/v1/people/auditor",
+		roster.Person{Name: "Vũ Thị Chí", Honorific: roster.Madam, Position: "Giám đốc", Unit: "Sở Mới"},
+		http.StatusOK,
+	)
 	for id, want := range map[string]string{"past": "Phòng A|Thanh tra||Thanh tra", "next": "Phòng B|Kiểm tra|bà|Giám đốc Sở Mới"} {
 		s, err := r.Services().Registry.UnfilteredOutline(t.Context(), id)
 		if err != nil {
@@ -249,11 +324,17 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 	r := servertest.New(t)
 	admin, head := newUnits(t, r)
 	head.runCommand("own", meeting.Create{Description: meeting.Description{Title: "Giao ban", HostUnit: "audit"}})
-	head.runCommand("own", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}})
+	head.runCommand("own", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
+	})
 	file := head.upload("bao-cao.pdf", servertest.PDF("report", 1))
 	head.runCommand("own", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	head.runCommand("own", meeting.AttachDocument{Item: "i", Document: "d", Hash: file.Hash, Name: "bao-cao.pdf"})
-	head.runCommand("own", meeting.RequestSubmission{Item: "i", From: servertest.Chair, Due: time.Now().AddDate(0, 0, 7).Format(time.DateOnly)})
+	head.runCommand("own", meeting.RequestSubmission{
+		Item: "i",
+		From: servertest.Chair,
+		Due:  time.Now().AddDate(0, 0, 7).Format(time.DateOnly),
+	})
 	admin.expectStatus("PUT", "/v1/people/"+servertest.Chair+"/contact", roster.Contact{Mail: "chutich@hailam.gov.vn"}, http.StatusOK)
 	knowsAddress := func(d *testDevice) bool {
 		var status protocol.Invitations
@@ -271,7 +352,12 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 	}
 	socket := head.connect()
 	assign := func(id string) bool {
-		c := task.Assign{Ref: task.Ref{Task: task.ID(id)}, Description: "Báo cáo", Assigner: task.Party{Person: servertest.Chair}, Assignee: task.Party{Person: "auditor"}}
+		c := task.Assign{
+			Ref:         task.Ref{Task: task.ID(id)},
+			Description: "Báo cáo",
+			Assigner:    task.Party{Person: servertest.Chair},
+			Assignee:    task.Party{Person: "auditor"},
+		}
 		return socket.taskCommand(servertest.Guest, id, c).Type == protocol.TypeCommandDone
 	}
 	if assign("before") {
@@ -283,7 +369,9 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 	if !knowsAddress(admin) || !isAsked() {
 		t.Error("the takeover does not lift the limits")
 	}
-	admin.runCommand("own", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Guest, Roles: []meeting.Role{meeting.Secretary}}})
+	admin.runCommand("own", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Guest, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	if !assign("after") {
 		t.Error("the meeting's secretary cannot assign a task for its chair")
 	}

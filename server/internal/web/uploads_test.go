@@ -43,7 +43,9 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	d.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
-	d.runCommand("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.runCommand("m2", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	other := newSignedInDevice(t, r, servertest.Delegate)
 	file := servertest.PDF("resumed", 3)
 	half := len(file) / 2
@@ -66,10 +68,13 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	if got := other.callJSON("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent {
 		t.Errorf("another user cancels: status = %d, want 204", got)
 	}
-	if status, code, _ := d.uploadChunk(all(half-1), file[half-1:]); status != http.StatusConflict || code != protocol.CodeWrongUploadOffset {
+	if status, code, _ := d.uploadChunk(all(half-1), file[half-1:]); status != http.StatusConflict ||
+		code != protocol.CodeWrongUploadOffset {
 		t.Errorf("from before its end: %d %s", status, code)
 	}
-	if status, _, created := d.uploadChunk(all(half), file[half:]); status != http.StatusCreated || created.Pages != 3 || created.Bytes != int64(len(file)) {
+	if status, _, created := d.uploadChunk(all(half), file[half:]); status != http.StatusCreated ||
+		created.Pages != 3 ||
+		created.Bytes != int64(len(file)) {
 		t.Errorf("the rest: %d %+v", status, created)
 	}
 	if part := d.uploadProgress("u1"); part.Bytes != 0 {
@@ -86,7 +91,8 @@ func TestUploadsAreBounded(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	for _, query := range []string{
-		"upload=u1", "upload=u1&from=x", "upload=u1&from=-1", "upload=u1&from=0&size=x", "upload=u1&from=0&size=-2", "upload=u1&from=2&size=1",
+		"upload=u1", "upload=u1&from=x", "upload=u1&from=-1", "upload=u1&from=0&size=x", "upload=u1&from=0&size=-2",
+		"upload=u1&from=2&size=1",
 		"upload=..%2Fu1&from=0", "upload=u1&from=99999999999999999999",
 	} {
 		if status, code, _ := d.uploadChunk(query, []byte("%PDF-")); status != http.StatusBadRequest || code != protocol.CodeInvalid {
@@ -101,7 +107,8 @@ func TestUploadsAreBounded(t *testing.T) {
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.expectError("GET", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 	chair.expectError("DELETE", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
-	if status, code, _ := chair.uploadChunk("upload=u1&from=0", []byte("%PDF-")); status != http.StatusForbidden || code != protocol.CodeNotAllowed {
+	if status, code, _ := chair.uploadChunk("upload=u1&from=0", []byte("%PDF-")); status != http.StatusForbidden ||
+		code != protocol.CodeNotAllowed {
 		t.Errorf("who may not upload: %d %s", status, code)
 	}
 }
@@ -118,12 +125,32 @@ func TestRotatePages(t *testing.T) { // [H17b]
 		t.Errorf("turned: %d %+v", got, created)
 	}
 	for _, degrees := range []int{0, 45, 360, 450, -450} {
-		d.expectError("POST", items+"open/documents/"+open+"/rotated", protocol.RotatePagesRequest{Degrees: degrees}, http.StatusBadRequest, protocol.CodeInvalid)
+		d.expectError(
+			"POST",
+			items+"open/documents/"+open+"/rotated",
+			protocol.RotatePagesRequest{Degrees: degrees},
+			http.StatusBadRequest,
+			protocol.CodeInvalid,
+		)
 	}
-	d.expectError("POST", items+"open/documents/"+open+"/rotated", protocol.RotatePagesRequest{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)}, http.StatusBadRequest, protocol.CodeInvalid)
-	newSignedInDevice(t, r, servertest.Chair).expectError("POST", items+"open/documents/"+open+"/rotated", turn, http.StatusForbidden, protocol.CodeNotAllowed)
+	d.expectError(
+		"POST",
+		items+"open/documents/"+open+"/rotated",
+		protocol.RotatePagesRequest{Degrees: 90, Pages: make([]int, meeting.MaxPages+1)},
+		http.StatusBadRequest,
+		protocol.CodeInvalid,
+	)
+	newSignedInDevice(t, r, servertest.Chair).expectError(
+		"POST",
+		items+"open/documents/"+open+"/rotated",
+		turn,
+		http.StatusForbidden,
+		protocol.CodeNotAllowed,
+	)
 	d.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
-	d.runCommand("m2", meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}})
+	d.runCommand("m2", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
+	})
 	other := newSignedInDevice(t, r, servertest.Delegate)
 	other.expectError("POST", items+"closed/documents/"+closed+"/rotated", turn, http.StatusNotFound, protocol.CodeNotFound)
 	other.expectError("POST", items+"open/documents/"+closed+"/rotated", turn, http.StatusNotFound, protocol.CodeNotFound)

@@ -38,7 +38,11 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 	h := &voteFixture{t: t, room: r}
 	h.secretary, _, _ = prepareMeeting(t, r)
 	h.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{
-		Person: servertest.Chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}})
+		Person:   servertest.Chair,
+		Member:   true,
+		Chairman: true,
+		Roles:    []meeting.Role{meeting.Chair},
+	}})
 	present := []meeting.PersonID{servertest.Chair}
 	for i := range n {
 		id := fmt.Sprintf("voter-%02d", i)
@@ -46,7 +50,9 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 		if err := r.Services().AddPerson(context.Background(), p, servertest.PIN); err != nil {
 			t.Fatal(err)
 		}
-		h.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: roster.PersonID(id), Member: true}})
+		h.secretary.runCommand(testMeetingID, meeting.SetParticipant{
+			Participant: meeting.Participant{Person: roster.PersonID(id), Member: true},
+		})
 		present = append(present, p.ID)
 		h.members = append(h.members, h.signedInDevice(id))
 	}
@@ -68,8 +74,11 @@ func (h *voteFixture) signedInDevice(person string) *testDevice {
 func (h *voteFixture) openVote(id meeting.VoteID, mode poll.Mode) {
 	h.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	plan := meeting.VotePlan{Question: "Thông qua phương án nhân sự?", Electors: meeting.Members,
-		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
+	plan := meeting.VotePlan{
+		Question: "Thông qua phương án nhân sự?",
+		Electors: meeting.Members,
+		Poll:     poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
+	}
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
 	h.chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
 }
@@ -175,7 +184,13 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Error("the same request was signed differently")
 	}
 	second := h.newBallotRequest("v1", key, 99)
-	h.signedInDevice("voter-00").expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: second.BlindedToken()}, 409, string(meeting.IDAlreadyUsed))
+	h.signedInDevice("voter-00").expectError(
+		"POST",
+		votesPath+"v1/credential",
+		protocol.CredentialRequest{Blinded: second.BlindedToken()},
+		409,
+		string(meeting.IDAlreadyUsed),
+	)
 	h.castBallot(ballotWithMarks(first, 0), false)
 	h.castBallot(ballotWithMarks(first, 0), true)
 
@@ -198,7 +213,13 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	h.closeVote("v1")
 	h.waitUntilTallied("v1")
 	late := h.newBallotRequest("v1", key, 3)
-	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.BlindedToken()}, 409, string(meeting.BadState))
+	h.members[2].expectError(
+		"POST",
+		votesPath+"v1/credential",
+		protocol.CredentialRequest{Blinded: late.BlindedToken()},
+		409,
+		string(meeting.BadState),
+	)
 	h.castBallot(ballotWithMarks(mine, 1), true) // a voter who lost the response still learns that the ballot counts
 
 	h.members[0].callJSON("GET", votesPath+"v1", nil, &seen)
@@ -247,7 +268,13 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 		t.Errorf("the chair sees %+v", seen)
 	}
 	late := h.newBallotRequest("v1", key, 3)
-	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.BlindedToken()}, 409, string(meeting.BadState))
+	h.members[2].expectError(
+		"POST",
+		votesPath+"v1/credential",
+		protocol.CredentialRequest{Blinded: late.BlindedToken()},
+		409,
+		string(meeting.BadState),
+	)
 	h.castBallot(ballotWithMarks(h.obtainSignedBallot(h.members[1], "v1", key, 2), 1), false)
 	h.waitUntilTallied("v1")
 	h.chair.callJSON("GET", votesPath+"v1", nil, &seen)
@@ -269,19 +296,39 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 		status int
 		code   string
 	}{
-		"another mark":  {ballotWithMarks(one, 1), 409, "id_already_used"},
-		"no mark":       {ballotWithMarks(two), 400, "invalid"},
-		"no option":     {ballotWithMarks(two, 3), 400, "invalid"},
-		"negative":      {ballotWithMarks(two, -1), 400, "invalid"},
-		"two marks":     {ballotWithMarks(two, 0, 1), 400, "invalid"},
-		"stolen":        {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: one.Signature}, 0), 403, "not_allowed"},
-		"no signature":  {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token}, 0), 403, "not_allowed"},
-		"odd token":     {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: "zz", Signature: two.Signature}, 0), 400, "invalid"},
-		"no token":      {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Signature: two.Signature}, 0), 400, "invalid"},
-		"odd vote":      {ballotWithMarks(protocol.SecretBallot{Vote: "m1/open", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
-		"path":          {ballotWithMarks(protocol.SecretBallot{Vote: "../../v1", Token: two.Token, Signature: two.Signature}, 0), 400, "invalid"},
-		"unknown vote":  {ballotWithMarks(protocol.SecretBallot{Vote: "m1/open/v9", Token: two.Token, Signature: two.Signature}, 0), 404, "not_found"},
-		"long":          {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: make([]byte, 200_000)}, 0), 413, "too_large"},
+		"another mark": {ballotWithMarks(one, 1), 409, "id_already_used"},
+		"no mark":      {ballotWithMarks(two), 400, "invalid"},
+		"no option":    {ballotWithMarks(two, 3), 400, "invalid"},
+		"negative":     {ballotWithMarks(two, -1), 400, "invalid"},
+		"two marks":    {ballotWithMarks(two, 0, 1), 400, "invalid"},
+		"stolen": {
+			ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: one.Signature}, 0),
+			403,
+			"not_allowed",
+		},
+		"no signature": {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token}, 0), 403, "not_allowed"},
+		"odd token":    {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: "zz", Signature: two.Signature}, 0), 400, "invalid"},
+		"no token":     {ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Signature: two.Signature}, 0), 400, "invalid"},
+		"odd vote": {
+			ballotWithMarks(protocol.SecretBallot{Vote: "m1/open", Token: two.Token, Signature: two.Signature}, 0),
+			400,
+			"invalid",
+		},
+		"path": {
+			ballotWithMarks(protocol.SecretBallot{Vote: "../../v1", Token: two.Token, Signature: two.Signature}, 0),
+			400,
+			"invalid",
+		},
+		"unknown vote": {
+			ballotWithMarks(protocol.SecretBallot{Vote: "m1/open/v9", Token: two.Token, Signature: two.Signature}, 0),
+			404,
+			"not_found",
+		},
+		"long": {
+			ballotWithMarks(protocol.SecretBallot{Vote: two.Vote, Token: two.Token, Signature: make([]byte, 200_000)}, 0),
+			413,
+			"too_large",
+		},
 		"open question": {protocol.SecretBallot{}, 400, "invalid"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -291,10 +338,28 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 		})
 	}
 	h.members[1].expectError("POST", "/v1/ballots", ballotWithMarks(two, 0), 400, protocol.CodeInvalid) // sent with a session
-	h.secretary.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
+	h.secretary.expectError(
+		"POST",
+		votesPath+"v1/credential",
+		protocol.CredentialRequest{Blinded: make([]byte, 256)},
+		403,
+		protocol.CodeNotAllowed,
+	)
 	h.chair.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
-	h.chair.expectError("POST", votesPath+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
-	h.anonymousDevice().expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignInRequired)
+	h.chair.expectError(
+		"POST",
+		votesPath+"v9/credential",
+		protocol.CredentialRequest{Blinded: make([]byte, 256)},
+		404,
+		protocol.CodeNotFound,
+	)
+	h.anonymousDevice().expectError(
+		"POST",
+		votesPath+"v1/credential",
+		protocol.CredentialRequest{Blinded: make([]byte, 256)},
+		401,
+		protocol.CodeSignInRequired,
+	)
 	outsider := h.signedInDevice(servertest.Guest)
 	outsider.expectError("GET", votesPath+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
 
@@ -326,7 +391,13 @@ func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 		t.Errorf("%+v", v)
 	}
 	h.chair.expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
-	h.members[0].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
+	h.members[0].expectError(
+		"POST",
+		votesPath+"v1/credential",
+		protocol.CredentialRequest{Blinded: make([]byte, 256)},
+		404,
+		protocol.CodeNotFound,
+	)
 }
 
 // Many voters send their ballots concurrently and then send them again. Each ballot is counted once, and the server

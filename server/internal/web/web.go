@@ -156,11 +156,26 @@ func New(c Config) (*Server, error) {
 		return nil, err
 	}
 	responder := &httpx.Responder{Log: c.Log, Translator: translator}
-	auth := &httpx.Authenticator{Responder: responder, Registry: c.Registry, Accounts: c.Accounts, AuditLog: c.AuditLog, Approvals: c.Approvals, Identity: c.Identity, Directory: c.Directory}
+	auth := &httpx.Authenticator{
+		Responder: responder,
+		Registry:  c.Registry,
+		Accounts:  c.Accounts,
+		AuditLog:  c.AuditLog,
+		Approvals: c.Approvals,
+		Identity:  c.Identity,
+		Directory: c.Directory,
+	}
 	s := &Server{hub: ws.NewHub(c.MaxSockets), accounts: c.Accounts, gatherer: c.Gatherer}
 	s.sockets = ws.NewHandler(ws.Config{
-		Auth: auth, Hub: s.hub, Devices: ws.NewDeviceTracker(c.KV, c.Now), Registry: c.Registry, Notes: c.Notes,
-		RoomID: c.RoomID, ProgramVersion: c.ProgramVersion, AdvertisedAddress: c.AdvertisedAddress, FallbackAddr: c.FallbackAddr,
+		Auth:              auth,
+		Hub:               s.hub,
+		Devices:           ws.NewDeviceTracker(c.KV, c.Now),
+		Registry:          c.Registry,
+		Notes:             c.Notes,
+		RoomID:            c.RoomID,
+		ProgramVersion:    c.ProgramVersion,
+		AdvertisedAddress: c.AdvertisedAddress,
+		FallbackAddr:      c.FallbackAddr,
 	}, responder)
 	c.Accounts.OnRevoked(s.hub.DisconnectSession)
 	c.Identity.OnLocked(func(person roster.PersonID) { s.hub.DisconnectPerson(string(person)) })

@@ -134,8 +134,14 @@ func TestWebhooksReportNewDatesAndVersions(t *testing.T) { // [I11]
 	secretary.runCommand(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Tên mới"}})
 	secretary.replaceDocument("closed", "d2", "restricted.pdf")
 	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "closed"}) // opening the item does not report its past
-	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d3", Title: hidden, Name: "c.pdf",
-		Hash: secretary.upload("c.pdf", servertest.PDF("confidential", 1)).Hash, Handling: meeting.Handling{Watermark: true}})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{
+		Item:     "open",
+		Document: "d3",
+		Title:    hidden,
+		Name:     "c.pdf",
+		Hash:     secretary.upload("c.pdf", servertest.PDF("confidential", 1)).Hash,
+		Handling: meeting.Handling{Watermark: true},
+	})
 	secretary.replaceDocument("open", "d3", "confidential.pdf")
 
 	s := newOtherSystem(secretary, "a")

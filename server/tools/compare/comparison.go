@@ -88,7 +88,13 @@ func (c *comparison) compareFile(ctx context.Context, path string) ([]difference
 
 // compareConversion compares the server's PDF of an office file with LibreOffice's. If the page counts of a text
 // differ, it runs LibreOffice again with the server's fonts, to find out whether fonts are the only cause.
-func (c *comparison) compareConversion(ctx context.Context, path string, ours uploadResult, reference string, theirs referenceText) (out []difference, err error) {
+func (c *comparison) compareConversion(
+	ctx context.Context,
+	path string,
+	ours uploadResult,
+	reference string,
+	theirs referenceText,
+) (out []difference, err error) {
 	ours.scans = nil // a converted page without text is a loss, not a scan
 	extension := strings.ToLower(filepath.Ext(path))
 	isWorkbook := strings.HasPrefix(extension, ".xls") || extension == ".ods"
@@ -100,7 +106,11 @@ func (c *comparison) compareConversion(ctx context.Context, path string, ours up
 			return nil, err
 		}
 		if len(theirs.pages) == len(ours.pages) {
-			out = append(out, difference{kindPages, fmt.Sprintf("%d, reference %d", len(ours.pages), before), "with the server's fonts, LibreOffice has the same page count"})
+			out = append(out, difference{
+				kindPages,
+				fmt.Sprintf("%d, reference %d", len(ours.pages), before),
+				"with the server's fonts, LibreOffice has the same page count",
+			})
 		}
 	}
 	out = append(out, compareContent(ours, theirs, isWorkbook)...)
@@ -143,7 +153,8 @@ func (c *comparison) comparePage(ctx context.Context, path string, page int) (st
 		return "", err
 	}
 	if similarity, a, b := compareWords(read.String(), theirs); err == nil && similarity < minWordSimilarity {
-		out = append(out, fmt.Sprintf("%.0f%% of the words match (only the server: %s; only Poppler: %s)", 100*similarity, formatFirstWords(a), formatFirstWords(b)))
+		out = append(out, fmt.Sprintf("%.0f%% of the words match (only the server: %s; only Poppler: %s)",
+			100*similarity, formatFirstWords(a), formatFirstWords(b)))
 	}
 	drawn, err := c.ourRenderer.Draw(ctx, path, page, renderWidthPixels, document.Rect{})
 	if err != nil {

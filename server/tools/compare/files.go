@@ -85,7 +85,11 @@ func withoutScannedPages(ours uploadResult, theirs referenceText) (_ referenceTe
 		}
 	}
 	if len(dropped) > 0 {
-		out = append(out, difference{kindWords, "all on pages " + formatFirstWords(dropped), "the server drops the garbled text of a scan, and recognises it again"})
+		out = append(out, difference{
+			kindWords,
+			"all on pages " + formatFirstWords(dropped),
+			"the server drops the garbled text of a scan, and recognises it again",
+		})
 	}
 	return theirs, out
 }
@@ -125,7 +129,8 @@ func findMissing(ours string, theirs referenceText, countRepetitions bool) (word
 func compareSignatures(ours []document.Signature, theirs []referenceSignature) (out []difference) {
 	if len(ours) != len(theirs) {
 		d := difference{kind: kindSignatureCount, detail: fmt.Sprintf("%d, pdfsig %d", len(ours), len(theirs))}
-		if len(theirs) == 0 && !slices.ContainsFunc(ours, func(s document.Signature) bool { return s.State != document.SignatureRewritten }) {
+		if len(theirs) == 0 &&
+			!slices.ContainsFunc(ours, func(s document.Signature) bool { return s.State != document.SignatureRewritten }) {
 			d.reason = "pdfsig does not find signatures that a rewritten file no longer lists in its form"
 		}
 		return []difference{d}
@@ -133,9 +138,13 @@ func compareSignatures(ours []document.Signature, theirs []referenceSignature) (
 	var localAsUTC []string
 	for i, s := range ours {
 		if (s.State == document.SignatureIntact) != (theirs[i].verdict == validVerdict) {
-			out = append(out, difference{kind: kindVerdict, detail: fmt.Sprintf("signature %d is %q, pdfsig: %s", i+1, s.State, theirs[i].verdict)})
+			out = append(out, difference{
+				kind:   kindVerdict,
+				detail: fmt.Sprintf("signature %d is %q, pdfsig: %s", i+1, s.State, theirs[i].verdict),
+			})
 		}
-		detail := fmt.Sprintf("signature %d at %s UTC, pdfsig %s", i+1, s.SignedAt.Format(time.DateTime), theirs[i].signedAt.Format(time.DateTime))
+		detail := fmt.Sprintf("signature %d at %s UTC, pdfsig %s",
+			i+1, s.SignedAt.Format(time.DateTime), theirs[i].signedAt.Format(time.DateTime))
 		switch later := theirs[i].signedAt.Sub(s.SignedAt); {
 		case (later - 7*time.Hour).Abs() < timeTolerance:
 			localAsUTC = append(localAsUTC, detail)
@@ -144,7 +153,11 @@ func compareSignatures(ours []document.Signature, theirs []referenceSignature) (
 		}
 	}
 	if n := len(localAsUTC); n > 0 {
-		out = append(out, difference{kindSigningTime, fmt.Sprintf("%s (%d such signatures)", localAsUTC[0], n), "the signing tool labelled Vietnamese time as UTC"})
+		out = append(out, difference{
+			kindSigningTime,
+			fmt.Sprintf("%s (%d such signatures)", localAsUTC[0], n),
+			"the signing tool labelled Vietnamese time as UTC",
+		})
 	}
 	return out
 }

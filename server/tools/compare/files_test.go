@@ -28,12 +28,23 @@ func TestCompareContent(t *testing.T) {
 		want                    string
 	}{
 		{"other separators", "Nước 1.250,5", "nƣớc 1,250.5", "nƣớc 1,250.5", false, ""},
-		{"a word and a repeated number", "thu 950", "thu chi 950 950", "thu chi 950 950", false, "missing words: chi; missing numbers: 950"},
+		{
+			"a word and a repeated number",
+			"thu 950",
+			"thu chi 950 950",
+			"thu chi 950 950",
+			false,
+			"missing words: chi; missing numbers: 950",
+		},
 		{"a header on each page", "Biểu thu chi", "Biểu thu|Biểu chi", "Biểu thu Biểu chi", false, "pages: 1, reference 2"},
 		{"a fitted sheet", "thu chi", "thu|chi", "thu chi", true, "pages: known"},
 		{"letters that pdftotext mixes", "thu chi", "tchhui", "thu chi", false, ""},
 	} {
-		got := compareContent(uploadResult{pages: strings.Split(c.ours, "|")}, referenceText{strings.Split(c.theirs, "|"), c.raw}, c.isWorkbook)
+		got := compareContent(
+			uploadResult{pages: strings.Split(c.ours, "|")},
+			referenceText{strings.Split(c.theirs, "|"), c.raw},
+			c.isWorkbook,
+		)
 		if summarize(got) != c.want {
 			t.Errorf("%s: %q, want %q", c.name, summarize(got), c.want)
 		}
@@ -66,7 +77,10 @@ func TestWarningIsExcusedOnlyIfTheReferenceLacksTheTextToo(t *testing.T) {
 
 func TestCompareSignatures(t *testing.T) {
 	const block = "\nSignature #1:\n  - Signing Time: Dec 01 2026 %d:30:00\n  - Signed Ranges: [0 - 10], [20 - %d]\n  - Signature Validation: %s\n"
-	theirs := parsePdfsig(fmt.Sprintf(block, 18, 900, validVerdict) + "\nSignature #2:\n  The signature form field is not signed.\n" + fmt.Sprintf(block, 10, 500, "Digest Mismatch."))
+	theirs := parsePdfsig(
+		fmt.Sprintf(block, 18, 900, validVerdict) + "\nSignature #2:\n  The signature form field is not signed.\n" +
+			fmt.Sprintf(block, 10, 500, "Digest Mismatch."),
+	)
 	signature := func(state document.SignatureState, hour int) document.Signature {
 		return document.Signature{State: state, SignedAt: time.Date(2026, 12, 1, hour, 30, 0, 0, time.UTC)}
 	}
@@ -75,8 +89,14 @@ func TestCompareSignatures(t *testing.T) {
 		"":                             {first, signature(document.SignatureIntact, 18)},
 		"signature count: 1, pdfsig 2": {first},
 		"signing time: known":          {first, signature(document.SignatureIntact, 11)},
-		"signing time: signature 2 at 2026-12-01 12:30:00 UTC, pdfsig 2026-12-01 18:30:00": {first, signature(document.SignatureIntact, 12)},
-		`signature verdict: signature 2 is "changed", pdfsig: Signature is Valid.`:         {first, signature(document.SignatureChanged, 18)},
+		"signing time: signature 2 at 2026-12-01 12:30:00 UTC, pdfsig 2026-12-01 18:30:00": {
+			first,
+			signature(document.SignatureIntact, 12),
+		},
+		`signature verdict: signature 2 is "changed", pdfsig: Signature is Valid.`: {
+			first,
+			signature(document.SignatureChanged, 18),
+		},
 	} {
 		if got := summarize(compareSignatures(ours, theirs)); got != want {
 			t.Errorf("%q, want %q", got, want)

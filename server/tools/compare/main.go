@@ -30,7 +30,11 @@ func main() {
 		os.Exit(pdf.WorkerMain())
 	}
 	pages := flag.Int("pages", 3, "number of pages of each PDF file whose images are compared")
-	imageDir := flag.String("images", "", "folder for side-by-side images of the pages that differ, and for the converted files that differ")
+	imageDir := flag.String(
+		"images",
+		"",
+		"folder for side-by-side images of the pages that differ, and for the converted files that differ",
+	)
 	flag.Parse()
 	found, err := run(context.Background(), os.Stdout, *pages, *imageDir, flag.Args())
 	switch {
@@ -74,7 +78,15 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, uploader.close()) }()
-	c := comparison{uploader: uploader, ourRenderer: pool, popplerRenderer: poppler{dir: dir}, dir: dir, maxPagesPerFile: maxPages, outputDir: imageDir, report: newReport(out)}
+	c := comparison{
+		uploader:        uploader,
+		ourRenderer:     pool,
+		popplerRenderer: poppler{dir: dir},
+		dir:             dir,
+		maxPagesPerFile: maxPages,
+		outputDir:       imageDir,
+		report:          newReport(out),
+	}
 	for _, f := range files {
 		differences, err := c.compareFile(ctx, f)
 		if err == nil {

@@ -33,7 +33,17 @@ func convertWithLibreOffice(ctx context.Context, dir, file string, env ...string
 	ctx, cancel := context.WithTimeout(ctx, fileTimeout)
 	defer cancel()
 	profile := url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Join(dir, "profile"))}
-	cmd := exec.CommandContext(ctx, "soffice", "-env:UserInstallation="+profile.String(), "--headless", "--convert-to", "pdf", "--outdir", out, file) //nolint:gosec // a tool for developers
+	cmd := exec.CommandContext(
+		ctx,
+		"soffice",
+		"-env:UserInstallation="+profile.String(),
+		"--headless",
+		"--convert-to",
+		"pdf",
+		"--outdir",
+		out,
+		file,
+	) //nolint:gosec // a tool for developers
 	cmd.Env = append(os.Environ(), env...)
 	if err := cmd.Run(); errors.Is(err, exec.ErrNotFound) {
 		return "", fmt.Errorf("%w (Debian: packaging/debian-packages.sh office)", err)

@@ -35,7 +35,12 @@ func (c *fileCounts) add(differences []difference) {
 }
 
 func newReport(out io.Writer) *report {
-	return &report{out: out, knownDifferenceByFile: knownDifferences(), countsByType: map[string]*fileCounts{}, countsByKind: map[string]*fileCounts{}}
+	return &report{
+		out:                   out,
+		knownDifferenceByFile: knownDifferences(),
+		countsByType:          map[string]*fileCounts{},
+		countsByKind:          map[string]*fileCounts{},
+	}
 }
 
 // addFile prints and counts the differences of one file.

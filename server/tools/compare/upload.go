@@ -42,13 +42,24 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 		return nil, err
 	}
 	service, err := document.New(document.Config{
-		Store: db.Documents(), Blobs: blobs, Renderer: pool, Converter: converter, CacheDir: filepath.Join(dir, "images"), PrerenderPages: -1,
+		Store:          db.Documents(),
+		Blobs:          blobs,
+		Renderer:       pool,
+		Converter:      converter,
+		CacheDir:       filepath.Join(dir, "images"),
+		PrerenderPages: -1,
 	})
 	if err != nil {
 		converter.Close()
 		return nil, errors.Join(err, db.Close())
 	}
-	return &uploader{db: db, service: service, converter: converter, blobs: blobs, fontEnv: office.FontEnvironment(officeDir)}, nil
+	return &uploader{
+		db:        db,
+		service:   service,
+		converter: converter,
+		blobs:     blobs,
+		fontEnv:   office.FontEnvironment(officeDir),
+	}, nil
 }
 
 func (u *uploader) close() error {

@@ -119,8 +119,22 @@ func (b *benchmark) compareText(ctx context.Context, title string, scans []scan)
 	errorRatio := float64(ours.errors) / float64(max(plain.errors, 1))
 	cpuRatio := ours.cpu.Seconds() / plain.cpu.Seconds()
 	fmt.Printf("%s: %d pages, %d words\n", title, len(scans), ours.words)
-	b.report(errorRatio <= maxErrorRatio, "word errors %.2f %%, plain Tesseract %.2f %%: ratio %.2f (at most %.1f)", 100*ours.errorRate(), 100*plain.errorRate(), errorRatio, maxErrorRatio)
-	b.report(cpuRatio <= maxCPURatio, "CPU per page %.2f s, plain Tesseract %.2f s: ratio %.2f (at most %.1f)", ours.cpu.Seconds()/n, plain.cpu.Seconds()/n, cpuRatio, maxCPURatio)
+	b.report(
+		errorRatio <= maxErrorRatio,
+		"word errors %.2f %%, plain Tesseract %.2f %%: ratio %.2f (at most %.1f)",
+		100*ours.errorRate(),
+		100*plain.errorRate(),
+		errorRatio,
+		maxErrorRatio,
+	)
+	b.report(
+		cpuRatio <= maxCPURatio,
+		"CPU per page %.2f s, plain Tesseract %.2f s: ratio %.2f (at most %.1f)",
+		ours.cpu.Seconds()/n,
+		plain.cpu.Seconds()/n,
+		cpuRatio,
+		maxCPURatio,
+	)
 	return nil
 }
 
@@ -141,7 +155,13 @@ func (b *benchmark) compareRotated(ctx context.Context, scans []scan) error {
 		return err
 	}
 	fmt.Printf("rotated by 90°, 180° and 270°: %d pages, %d words\n", len(scans), ours.words)
-	b.report(ours.errorRate() <= maxRotatedErrorRate, "word errors %.2f %%, plain Tesseract %.2f %% (at most %.0f %%)", 100*ours.errorRate(), 100*plain.errorRate(), 100*maxRotatedErrorRate)
+	b.report(
+		ours.errorRate() <= maxRotatedErrorRate,
+		"word errors %.2f %%, plain Tesseract %.2f %% (at most %.0f %%)",
+		100*ours.errorRate(),
+		100*plain.errorRate(),
+		100*maxRotatedErrorRate,
+	)
 	return nil
 }
 
@@ -179,7 +199,8 @@ func (b *benchmark) measure(ctx context.Context, scans []scan, score scorer) (ou
 		ours.words = ours.words + words
 		plain.words = plain.words + words
 		if b.verbose {
-			fmt.Printf("    %s: %d words, %d errors, plain Tesseract %d: %s\n", s.name, words, len(ourErrors), len(plainErrors), strings.Join(ourErrors, " "))
+			fmt.Printf("    %s: %d words, %d errors, plain Tesseract %d: %s\n",
+				s.name, words, len(ourErrors), len(plainErrors), strings.Join(ourErrors, " "))
 		}
 	}
 	return ours, plain, nil

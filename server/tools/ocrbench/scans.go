@@ -128,7 +128,15 @@ func (s *scanner) writeTable(w io.Writer) error {
 	}
 	var rows []typeset.Row
 	for i := range 20 {
-		rows = append(rows, typeset.Row{Cells: []string{strconv.Itoa(i + 1), names[s.random.IntN(len(names))], amount(), amount(), fmt.Sprintf("%d,%d", s.random.IntN(150), s.random.IntN(10))}})
+		rows = append(rows, typeset.Row{
+			Cells: []string{
+				strconv.Itoa(i + 1),
+				names[s.random.IntN(len(names))],
+				amount(),
+				amount(),
+				fmt.Sprintf("%d,%d", s.random.IntN(150), s.random.IntN(10)),
+			},
+		})
 	}
 	d := typeset.New(typeset.Options{})
 	d.Title("PHỤ LỤC", "Dự toán thu, chi ngân sách nhà nước")
@@ -156,7 +164,12 @@ func (s *scanner) render(file string, page int) scan {
 	img, drawErr := s.pool.Draw(s.ctx, file, page, ocr.ImageWidth(size), document.Rect{})
 	text, err := s.pool.Text(s.ctx, file, page)
 	s.err = errors.Join(drawErr, err)
-	return scan{name: fmt.Sprintf("%s page %d", filepath.Base(file), page), size: size, image: img, words: splitWords(text.String())}
+	return scan{
+		name:  fmt.Sprintf("%s page %d", filepath.Base(file), page),
+		size:  size,
+		image: img,
+		words: splitWords(text.String()),
+	}
 }
 
 // simulateScan rotates a page clockwise, and adds the blur of a scanner at 150 to 200 dpi, uneven gray paper, noise and
@@ -182,7 +195,14 @@ func (s *scanner) simulateScan(page scan, degrees float64) scan {
 	draw.Draw(small, small.Rect, image.White, image.Point{}, draw.Src)
 	sin, cos = sin*scale, cos*scale
 	x, y := float64(from.X)/2, float64(from.Y)/2
-	draw.ApproxBiLinear.Transform(small, f64.Aff3{cos, -sin, float64(small.Rect.Dx())/2 - cos*x + sin*y, sin, cos, float64(small.Rect.Dy())/2 - sin*x - cos*y}, source, source.Bounds(), draw.Src, nil)
+	draw.ApproxBiLinear.Transform(
+		small,
+		f64.Aff3{cos, -sin, float64(small.Rect.Dx())/2 - cos*x + sin*y, sin, cos, float64(small.Rect.Dy())/2 - sin*x - cos*y},
+		source,
+		source.Bounds(),
+		draw.Src,
+		nil,
+	)
 	for i, pixel := range slices.Collect(slices.Chunk(small.Pix, 4)) {
 		paper := 0.8 - 0.1*float64(i%small.Rect.Dx())/float64(small.Rect.Dx())
 		gray := uint8(min(max(40+paper*float64(pixel[1])+6*s.random.NormFloat64(), 0), 255))

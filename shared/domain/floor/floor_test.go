@@ -52,7 +52,11 @@ func TestFloorInvariants(t *testing.T) {
 		all := []floor.Floor{{}}
 		texts := []string{encode(rt, all[0])}
 		for n := range rapid.IntRange(1, 40).Draw(rt, "steps") {
-			f := applyRandomOperation(rt, rapid.SampledFrom(all[max(0, len(all)-3):]).Draw(rt, "from"), noon.Add(time.Duration(n)*time.Minute))
+			f := applyRandomOperation(
+				rt,
+				rapid.SampledFrom(all[max(0, len(all)-3):]).Draw(rt, "from"),
+				noon.Add(time.Duration(n)*time.Minute),
+			)
 			all = append(all, f)
 			texts = append(texts, encode(rt, f))
 			for i, w := range f.Requests {

@@ -51,7 +51,12 @@ func addPointsNearEraser(line []Point, toolPath Path, reach float64) []Point {
 			n := int(min(math.Hypot(b.X-a.X, b.Y-a.Y)/step, 20_000))
 			for k := 1; k < n; k++ {
 				u := float64(k) / float64(n)
-				out = append(out, Point{a.X + u*(b.X-a.X), a.Y + u*(b.Y-a.Y), a.Millis + int(u*float64(b.Millis-a.Millis)), a.Pressure + u*(b.Pressure-a.Pressure)})
+				out = append(out, Point{
+					a.X + u*(b.X-a.X),
+					a.Y + u*(b.Y-a.Y),
+					a.Millis + int(u*float64(b.Millis-a.Millis)),
+					a.Pressure + u*(b.Pressure-a.Pressure),
+				})
 			}
 		}
 		out = append(out, b)

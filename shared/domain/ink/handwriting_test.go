@@ -28,8 +28,12 @@ func simulateHandwriting(seed uint64, letters int, height float64) []ink.Point {
 			px += 0.06 * r.NormFloat64()
 			py += 0.06 * r.NormFloat64()
 			const grid = 72 / 25.4 / 100
-			out = append(out, ink.Point{X: math.Round(px/grid) * grid, Y: math.Round(py/grid) * grid,
-				Millis: int(t), Pressure: 0.4 + 0.2*math.Sin(u)})
+			out = append(out, ink.Point{
+				X:        math.Round(px/grid) * grid,
+				Y:        math.Round(py/grid) * grid,
+				Millis:   int(t),
+				Pressure: 0.4 + 0.2*math.Sin(u),
+			})
 			t += 1000.0 / 120
 		}
 		x += a * 1.1

@@ -174,7 +174,10 @@ func (s Stroke) IsOnPage(width, height float64) bool {
 		return false
 	}
 	for _, p := range points {
-		if p.X < -AllowedPointsBeyondPageEdge || p.Y < -AllowedPointsBeyondPageEdge || p.X > width+AllowedPointsBeyondPageEdge || p.Y > height+AllowedPointsBeyondPageEdge {
+		if p.X < -AllowedPointsBeyondPageEdge ||
+			p.Y < -AllowedPointsBeyondPageEdge ||
+			p.X > width+AllowedPointsBeyondPageEdge ||
+			p.Y > height+AllowedPointsBeyondPageEdge {
 			return false
 		}
 	}

@@ -386,7 +386,10 @@ func TestOnlyMovedStrokesAreReportedAsChanged(t *testing.T) {
 	for i := range 5 {
 		l = l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: fmt.Sprint(i), Page: 1, Version: i%2 + 1, Tool: ink.Pen}}, "", testTime)
 	}
-	up := func(s ink.Stroke) (ink.Stroke, bool) { s.Version, s.Page = 2, 3; return s, s.ID != "0" }
+	up := func(s ink.Stroke) (ink.Stroke, bool) {
+		s.Version, s.Page = 2, 3
+		return s, s.ID != "0"
+	}
 	was := l.MapStrokes(up)
 	now := l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: "new", Page: 1, Version: 1, Tool: ink.Pen}}, "", testTime).MapStrokes(up)
 	added, removed, top := now.ChangesSince(was, 3)

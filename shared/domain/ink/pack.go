@@ -72,7 +72,12 @@ func quantise(points []Point) ([]packedPoint, error) {
 			return nil, newOutOfBoundsError("pressure")
 		}
 		last = p.Millis
-		out[i] = packedPoint{int(math.Round(p.X * UnitsPerPoint)), int(math.Round(p.Y * UnitsPerPoint)), p.Millis / timeUnitMillis, int(math.Round(p.Pressure * pressureLevels))}
+		out[i] = packedPoint{
+			int(math.Round(p.X * UnitsPerPoint)),
+			int(math.Round(p.Y * UnitsPerPoint)),
+			p.Millis / timeUnitMillis,
+			int(math.Round(p.Pressure * pressureLevels)),
+		}
 	}
 	return out, nil
 }

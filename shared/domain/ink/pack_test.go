@@ -17,8 +17,10 @@ func genPoints(t *rapid.T) []ink.Point {
 	for i := range out {
 		at += rapid.IntRange(0, 9000).Draw(t, "dt")
 		out[i] = ink.Point{
-			X: rapid.Float64Range(-ink.AllowedPointsBeyondPageEdge, ink.MaxCoordinate).Draw(t, "x"), Y: rapid.Float64Range(-ink.AllowedPointsBeyondPageEdge, ink.MaxCoordinate).Draw(t, "y"),
-			Millis: at, Pressure: rapid.Float64Range(0, 1).Draw(t, "p"),
+			X:        rapid.Float64Range(-ink.AllowedPointsBeyondPageEdge, ink.MaxCoordinate).Draw(t, "x"),
+			Y:        rapid.Float64Range(-ink.AllowedPointsBeyondPageEdge, ink.MaxCoordinate).Draw(t, "y"),
+			Millis:   at,
+			Pressure: rapid.Float64Range(0, 1).Draw(t, "p"),
 		}
 	}
 	return out
@@ -40,7 +42,10 @@ func TestPackRoundTrip(t *testing.T) {
 		}
 		for i, p := range points {
 			q := got[i]
-			if math.Abs(p.X-q.X) > 0.5/ink.UnitsPerPoint || math.Abs(p.Y-q.Y) > 0.5/ink.UnitsPerPoint || p.Millis-q.Millis < 0 || p.Millis-q.Millis >= 4 {
+			if math.Abs(p.X-q.X) > 0.5/ink.UnitsPerPoint ||
+				math.Abs(p.Y-q.Y) > 0.5/ink.UnitsPerPoint ||
+				p.Millis-q.Millis < 0 ||
+				p.Millis-q.Millis >= 4 {
 				t.Fatalf("point %d: %v became %v", i, p, q)
 			}
 			if force && math.Abs(p.Pressure-q.Pressure) > 0.5/15 {

@@ -7,7 +7,14 @@ func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 	if l.strokeBuckets == nil {
 		return l
 	}
-	out := Layer{Locked: l.Locked, Hidden: l.Hidden, nextZOrder: l.nextZOrder, strokeBuckets: new([bucketCount][]*storedStroke), strokeCountByPage: map[int]int{}, strokeCountByAuthor: map[string]int{}}
+	out := Layer{
+		Locked:              l.Locked,
+		Hidden:              l.Hidden,
+		nextZOrder:          l.nextZOrder,
+		strokeBuckets:       new([bucketCount][]*storedStroke),
+		strokeCountByPage:   map[int]int{},
+		strokeCountByAuthor: map[string]int{},
+	}
 	same := true
 	for b, all := range l.strokeBuckets {
 		fresh := make([]*storedStroke, 0, len(all))

@@ -12,7 +12,11 @@ import (
 
 func TestSimplifyStaysWithinItsError(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		points := simulateHandwriting(rapid.Uint64().Draw(t, "seed"), rapid.IntRange(1, 5).Draw(t, "letters"), rapid.Float64Range(3, 40).Draw(t, "height"))
+		points := simulateHandwriting(
+			rapid.Uint64().Draw(t, "seed"),
+			rapid.IntRange(1, 5).Draw(t, "letters"),
+			rapid.Float64Range(3, 40).Draw(t, "height"),
+		)
 		if rapid.Bool().Draw(t, "hook") { // a fast straight line with a small hook at its end
 			last := points[len(points)-1]
 			for i := range 30 {
@@ -198,7 +202,10 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 		"a line of one":   func(s *ink.Stroke) { *s = newStroke("id", ink.Line, pt(1, 1)) },
 		"a rect of three": func(s *ink.Stroke) { *s = newStroke("id", ink.Rect, pt(1, 1), pt(2, 2), pt(3, 3)) },
 		"an odd mark":     func(s *ink.Stroke) { *s = newStroke("id", ink.TextHighlight, pt(1, 1), pt(2, 2), pt(3, 3)) },
-		"an empty note":   func(s *ink.Stroke) { *s = newStroke("id", ink.Note, pt(1, 1), pt(99, 30)); s.Text = " \n" },
+		"an empty note": func(s *ink.Stroke) {
+			*s = newStroke("id", ink.Note, pt(1, 1), pt(99, 30))
+			s.Text = " \n"
+		},
 	} {
 		s := good
 		change(&s)

@@ -146,10 +146,21 @@ func (s State) isRollFinal(item ItemID, v Voting) bool {
 func addVoters(actions map[PersonID][]action, v Voting, isRollFinal bool, register attendance.Register) {
 	if v.Cause == ClosedByManualTally && isRollFinal {
 		for _, who := range v.Roll.Present() {
-			actions[who] = append(actions[who], action{refusal: PersonVoted, from: v.Opened, to: v.Closed, approximate: v.Closed.After(v.Opened), inRoom: true})
+			actions[who] = append(actions[who], action{
+				refusal:     PersonVoted,
+				from:        v.Opened,
+				to:          v.Closed,
+				approximate: v.Closed.After(v.Opened),
+				inRoom:      true,
+			})
 		}
 	}
-	whole := action{refusal: PersonVoted, from: v.Opened, to: cmp.Or(v.Closed, v.CancelledAt, v.Opened.Add(MaxVoteDuration)), inRoom: true}
+	whole := action{
+		refusal: PersonVoted,
+		from:    v.Opened,
+		to:      cmp.Or(v.Closed, v.CancelledAt, v.Opened.Add(MaxVoteDuration)),
+		inRoom:  true,
+	}
 	for who := range v.Voted.All() {
 		actions[who] = append(actions[who], whole.whilePresent(register[who])...)
 	}

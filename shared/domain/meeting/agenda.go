@@ -217,7 +217,14 @@ func (d *decision) addItem(c AddItem) error {
 	if err != nil {
 		return err
 	}
-	e := ItemAdded{ID: c.ID, Parent: c.Parent, Before: c.Before, Type: c.Type, Minutes: c.Minutes, Wider: c.Wider && c.Parent != ""}
+	e := ItemAdded{
+		ID:      c.ID,
+		Parent:  c.Parent,
+		Before:  c.Before,
+		Type:    c.Type,
+		Minutes: c.Minutes,
+		Wider:   c.Wider && c.Parent != "",
+	}
 	if e.Restricted, e.Audience, err = d.limitAudienceToParent(c.Parent, c.Wider, c.Restricted, audience); err != nil {
 		return err
 	}
@@ -319,7 +326,13 @@ func (d *decision) changeItem(c ChangeItem) error {
 	// If the reporter cannot see the item, add the reporter to the item's audience.
 	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.state.People[r].HasRole(Guest)) {
 		audience := sortedPeople(append(slices.Clone(item.Audience), r))
-		return d.emitAudience(AudienceSet{ID: c.ID, Restricted: item.Restricted, Audience: audience, Wider: item.Wider, Details: e.Details})
+		return d.emitAudience(AudienceSet{
+			ID:         c.ID,
+			Restricted: item.Restricted,
+			Audience:   audience,
+			Wider:      item.Wider,
+			Details:    e.Details,
+		})
 	}
 	return nil
 }
@@ -422,8 +435,16 @@ func (s State) applyItemAdded(b ItemAdded, at time.Time) State {
 	if _, ok := s.Items[b.ID]; ok {
 		return s
 	}
-	item := AgendaItem{ID: b.ID, Number: b.Number, Kind: b.Type, Details: b.Details, Minutes: b.Minutes,
-		Restricted: b.Restricted, Audience: b.Audience, State: Waiting}
+	item := AgendaItem{
+		ID:         b.ID,
+		Number:     b.Number,
+		Kind:       b.Type,
+		Details:    b.Details,
+		Minutes:    b.Minutes,
+		Restricted: b.Restricted,
+		Audience:   b.Audience,
+		State:      Waiting,
+	}
 	if s.Exists() && s.Phase != Draft {
 		item.AddedAt = at
 	}

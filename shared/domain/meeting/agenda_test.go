@@ -11,7 +11,12 @@ import (
 func TestItemNumbersAfterPublication(t *testing.T) {
 	w := newOpenMeeting(t)
 	add := func(id, before meeting.ItemID) string {
-		w.mustDo(t, secretary, meeting.AddItem{ID: id, Before: before, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Thêm"}})
+		w.mustDo(t, secretary, meeting.AddItem{
+			ID:      id,
+			Before:  before,
+			Type:    meeting.ItemOther,
+			Details: meeting.ItemDetails{Title: "Thêm"},
+		})
 		return w.state.ItemNumber(id)
 	}
 	for _, c := range []struct{ id, before, want string }{
@@ -43,11 +48,19 @@ func TestDraftItemNumbersFollowAgendaOrder(t *testing.T) {
 
 func TestReporterIsAddedToAudience(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.mustDo(t, secretary, meeting.ChangeItem{ID: "beta", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Beta", Reporter: delegate}})
+	w.mustDo(t, secretary, meeting.ChangeItem{
+		ID:      "beta",
+		Type:    meeting.ItemDecide,
+		Details: meeting.ItemDetails{Title: "Beta", Reporter: delegate},
+	})
 	if !w.state.MaySeeItem(delegate, "beta") {
 		t.Error("the reporter of a restricted item does not see it")
 	}
-	w.mustDo(t, secretary, meeting.ChangeItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma", Reporter: guest}})
+	w.mustDo(t, secretary, meeting.ChangeItem{
+		ID:      "gamma",
+		Type:    meeting.ItemOther,
+		Details: meeting.ItemDetails{Title: "Gamma", Reporter: guest},
+	})
 	if !w.state.MaySeeItem(guest, "gamma") || w.state.Items["gamma"].Details.Title != "Gamma" {
 		t.Error("a guest who reports does not see his item, or the others lost its title")
 	}
@@ -102,7 +115,9 @@ func TestRemovedReporterIsNotAddedToAudience(t *testing.T) {
 // The state records which changes were made after the meeting was published.
 func TestChangesAfterPublication(t *testing.T) {
 	w := newDraftMeeting(t)
-	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Phiên họp", Starts: meetingStartTime, Place: "Phòng A"}})
+	w.mustDo(t, secretary, meeting.Describe{
+		Description: meeting.Description{Title: "Phiên họp", Starts: meetingStartTime, Place: "Phòng A"},
+	})
 	w.mustDo(t, secretary, meeting.Publish{})
 	if w.state.Rescheduled != (meeting.RescheduleRecord{}) || !w.state.Items["alpha"].AddedAt.IsZero() {
 		t.Fatalf("a draft has changed: %+v", w.state.Rescheduled)
@@ -111,15 +126,21 @@ func TestChangesAfterPublication(t *testing.T) {
 	if got := w.state.Items["delta"].AddedAt; !got.Equal(w.now) {
 		t.Errorf("added at %v, want %v", got, w.now)
 	}
-	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime, Place: "Phòng A"}})
+	w.mustDo(t, secretary, meeting.Describe{
+		Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime, Place: "Phòng A"},
+	})
 	if w.state.Rescheduled != (meeting.RescheduleRecord{}) {
 		t.Errorf("another title is another time: %+v", w.state.Rescheduled)
 	}
-	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime.Add(time.Hour), Place: "Phòng A"}})
+	w.mustDo(t, secretary, meeting.Describe{
+		Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime.Add(time.Hour), Place: "Phòng A"},
+	})
 	if got := w.state.Rescheduled; !got.At.Equal(w.now) || !got.Starts.Equal(meetingStartTime) || got.Place != "Phòng A" {
 		t.Errorf("another time: %+v", got)
 	}
-	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime.Add(time.Hour), Place: "Phòng B"}})
+	w.mustDo(t, secretary, meeting.Describe{
+		Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime.Add(time.Hour), Place: "Phòng B"},
+	})
 	if got := w.state.Rescheduled; !got.At.Equal(w.now) || !got.Starts.Equal(meetingStartTime.Add(time.Hour)) {
 		t.Errorf("another place: %+v", got)
 	}
@@ -136,7 +157,15 @@ func TestReusedIDWithDifferentContentIsRefused(t *testing.T) { // [C11]
 		return meeting.AttachDocument{Item: "late", Document: "paper", Hash: fakeHash(content), Name: "a.pdf", Pages: 1, Bytes: 9}
 	}
 	create := func(title string) meeting.Command {
-		return meeting.Create{Description: meeting.Description{Title: title, Starts: w.state.Starts, Ends: w.state.Ends, Kind: w.state.Kind, Place: w.state.Place}}
+		return meeting.Create{
+			Description: meeting.Description{
+				Title:  title,
+				Starts: w.state.Starts,
+				Ends:   w.state.Ends,
+				Kind:   w.state.Kind,
+				Place:  w.state.Place,
+			},
+		}
 	}
 	closed := meeting.AddItem{ID: "late", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Thêm"}, Restricted: true}
 	w.mustDo(t, secretary, add("Thêm"))

@@ -326,8 +326,18 @@ func (d *decision) restoreItem(c RestoreItem) error {
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
-	d.emit("", ItemAdded{ID: c.ID, Parent: c.Parent, Before: c.Before, Type: item.Kind, Details: item.Details, Minutes: item.Minutes,
-		Restricted: item.Restricted, Audience: item.Audience, Wider: item.Wider && c.Parent != "", Inherited: item.Inherited && c.Parent == item.Parent})
+	d.emit("", ItemAdded{
+		ID:         c.ID,
+		Parent:     c.Parent,
+		Before:     c.Before,
+		Type:       item.Kind,
+		Details:    item.Details,
+		Minutes:    item.Minutes,
+		Restricted: item.Restricted,
+		Audience:   item.Audience,
+		Wider:      item.Wider && c.Parent != "",
+		Inherited:  item.Inherited && c.Parent == item.Parent,
+	})
 	if p := d.state.Items[c.Parent]; c.Parent != "" && p.Restricted {
 		return d.narrowAudience(item, p.Audience)
 	}

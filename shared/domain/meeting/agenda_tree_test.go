@@ -15,7 +15,12 @@ import (
 // vice chair and the member) and "gamma". Item "delta" is a sub-item of "alpha".
 func newDraftWithSubItem(t testing.TB) *meetingFixture {
 	w := newDraftMeeting(t)
-	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
+	w.mustDo(t, secretary, meeting.AddItem{
+		ID:      "delta",
+		Parent:  "alpha",
+		Type:    meeting.ItemOther,
+		Details: meeting.ItemDetails{Title: "Delta"},
+	})
 	return w
 }
 
@@ -50,13 +55,23 @@ func TestSubItemsFollowTheirParent(t *testing.T) {
 func TestOneLevelOfSubItems(t *testing.T) {
 	w := newDraftWithSubItem(t)
 	for name, c := range map[string]meeting.Command{
-		"below a sub-item":        meeting.MoveItem{ID: "gamma", Parent: "delta"},
-		"with sub-items":          meeting.MoveItem{ID: "alpha", Parent: "gamma"},
-		"below itself":            meeting.MoveItem{ID: "gamma", Parent: "gamma"},
-		"below nothing":           meeting.MoveItem{ID: "gamma", Parent: "none"},
-		"before a stranger":       meeting.MoveItem{ID: "gamma", Parent: "alpha", Before: "beta"},
-		"a new one too deep":      meeting.AddItem{ID: "omega", Parent: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "O"}},
-		"a new one below nothing": meeting.AddItem{ID: "omega", Parent: "none", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "O"}},
+		"below a sub-item":  meeting.MoveItem{ID: "gamma", Parent: "delta"},
+		"with sub-items":    meeting.MoveItem{ID: "alpha", Parent: "gamma"},
+		"below itself":      meeting.MoveItem{ID: "gamma", Parent: "gamma"},
+		"below nothing":     meeting.MoveItem{ID: "gamma", Parent: "none"},
+		"before a stranger": meeting.MoveItem{ID: "gamma", Parent: "alpha", Before: "beta"},
+		"a new one too deep": meeting.AddItem{
+			ID:      "omega",
+			Parent:  "delta",
+			Type:    meeting.ItemOther,
+			Details: meeting.ItemDetails{Title: "O"},
+		},
+		"a new one below nothing": meeting.AddItem{
+			ID:      "omega",
+			Parent:  "none",
+			Type:    meeting.ItemOther,
+			Details: meeting.ItemDetails{Title: "O"},
+		},
 	} {
 		if _, err := w.do(secretary, c); err == nil {
 			t.Errorf("%s: accepted", name)
@@ -69,7 +84,13 @@ func TestNumbersOfSubItemsAreFixedByPublishing(t *testing.T) {
 	w := newDraftWithSubItem(t)
 	w.mustDo(t, secretary, meeting.Publish{})
 	add := func(id, parent, before meeting.ItemID) {
-		w.mustDo(t, secretary, meeting.AddItem{ID: id, Parent: parent, Before: before, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: string(id)}})
+		w.mustDo(t, secretary, meeting.AddItem{
+			ID:      id,
+			Parent:  parent,
+			Before:  before,
+			Type:    meeting.ItemOther,
+			Details: meeting.ItemDetails{Title: string(id)},
+		})
 	}
 	add("e", "alpha", "")
 	add("f", "alpha", "e")
@@ -105,7 +126,12 @@ func TestSubItemAudienceIsLimitedToParent(t *testing.T) {
 	wide.Wider = true
 	w.mustDo(t, secretary, wide)
 	w.mustDo(t, secretary, report)
-	w.mustDo(t, secretary, meeting.AddItem{ID: "omega", Parent: "beta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Omega"}})
+	w.mustDo(t, secretary, meeting.AddItem{
+		ID:      "omega",
+		Parent:  "beta",
+		Type:    meeting.ItemOther,
+		Details: meeting.ItemDetails{Title: "Omega"},
+	})
 	// People who lose access to a parent item also lose access to its sub-items, except sub-items whose Wider field is
 	// set.
 	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{viceChair}})
@@ -150,8 +176,14 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 	if !slices.Contains(w.state.Items["delta"].Audience, chair) {
 		t.Error("the chair was added to the parent only")
 	}
-	w.mustDo(t, secretary, meeting.AddItem{ID: "later", Parent: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phụ lục"},
-		Restricted: true, Audience: w.state.Items["alpha"].Audience}) // as the editor proposes it
+	w.mustDo(t, secretary, meeting.AddItem{
+		ID:         "later",
+		Parent:     "alpha",
+		Type:       meeting.ItemReport,
+		Details:    meeting.ItemDetails{Title: "Phụ lục"},
+		Restricted: true,
+		Audience:   w.state.Items["alpha"].Audience,
+	}) // as the editor proposes it
 	w.mustDo(t, secretary, meeting.MoveItem{ID: "gamma", Parent: "alpha"})
 	restrict("alpha", chair, member)
 	for _, id := range []meeting.ItemID{"later", "gamma"} {
@@ -159,7 +191,11 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 			t.Errorf("%s does not follow", id)
 		}
 	}
-	w.mustDo(t, secretary, meeting.ChangeItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: viceChair}})
+	w.mustDo(t, secretary, meeting.ChangeItem{
+		ID:      "alpha",
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: viceChair},
+	})
 	if !slices.Contains(w.state.Items["later"].Audience, viceChair) {
 		t.Error("the new reporter was added to the parent only")
 	}
@@ -275,41 +311,50 @@ func TestSubItemsAreWithdrawnAndReinstatedWithParent(t *testing.T) {
 // sub-item has a larger audience than its parent.
 func TestTheAgendaStaysATree(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		runRandomCommands(rt, t, func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
-			s := w.state
-			last := meeting.ItemID("")
-			if len(s.Agenda) != len(s.Items) {
-				rt.Fatalf("%d in order, %d items", len(s.Agenda), len(s.Items))
-			}
-			numbers := s.ItemNumbers()
-			for _, id := range s.Agenda {
-				i := s.Items[id]
-				if i.Parent == "" {
-					last = id
-				} else if i.Parent != last {
-					rt.Fatalf("after %s %+v: %s of %s stands behind %s", c.Kind(), c, id, i.Parent, last)
+		runRandomCommands(
+			rt,
+			t,
+			func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
+				s := w.state
+				last := meeting.ItemID("")
+				if len(s.Agenda) != len(s.Items) {
+					rt.Fatalf("%d in order, %d items", len(s.Agenda), len(s.Items))
 				}
-				if numbers[id] != s.ItemNumber(id) {
-					rt.Fatalf("%s is %s or %s", id, numbers[id], s.ItemNumber(id))
-				}
-				if p := s.Items[i.Parent]; i.Parent != "" && p.Restricted && !i.Wider {
-					for _, x := range i.Audience {
-						if !slices.Contains(p.Audience, x) {
-							rt.Fatalf("after %s by %s: %s sees %s and not %s", c.Kind(), who, x, id, i.Parent)
+				numbers := s.ItemNumbers()
+				for _, id := range s.Agenda {
+					i := s.Items[id]
+					if i.Parent == "" {
+						last = id
+					} else if i.Parent != last {
+						rt.Fatalf("after %s %+v: %s of %s stands behind %s", c.Kind(), c, id, i.Parent, last)
+					}
+					if numbers[id] != s.ItemNumber(id) {
+						rt.Fatalf("%s is %s or %s", id, numbers[id], s.ItemNumber(id))
+					}
+					if p := s.Items[i.Parent]; i.Parent != "" && p.Restricted && !i.Wider {
+						for _, x := range i.Audience {
+							if !slices.Contains(p.Audience, x) {
+								rt.Fatalf("after %s by %s: %s sees %s and not %s", c.Kind(), who, x, id, i.Parent)
+							}
+						}
+						if !i.Restricted {
+							rt.Fatalf("after %s: %s is open below %s", c.Kind(), id, i.Parent)
 						}
 					}
-					if !i.Restricted {
-						rt.Fatalf("after %s: %s is open below %s", c.Kind(), id, i.Parent)
-					}
 				}
-			}
-		})
+			},
+		)
 	})
 }
 
 func TestRestrictedHeadingHasNoNotice(t *testing.T) {
 	w := newDraftMeeting(t)
-	w.mustDo(t, secretary, meeting.AddItem{ID: "sub", Parent: "beta", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Bổ nhiệm"}})
+	w.mustDo(t, secretary, meeting.AddItem{
+		ID:      "sub",
+		Parent:  "beta",
+		Type:    meeting.ItemDecide,
+		Details: meeting.ItemDetails{Title: "Bổ nhiệm"},
+	})
 	for item, want := range map[meeting.ItemID]bool{"beta": false, "sub": true} {
 		if slices.Contains(w.state.OfficialRefs(), meeting.OfficialRef{Type: official.Notice, Item: item}) != want {
 			t.Errorf("a notice for %s: want %v", item, want)
@@ -319,9 +364,19 @@ func TestRestrictedHeadingHasNoNotice(t *testing.T) {
 
 func TestBareHeadingNeedNotBeStartedAndHasNoMinutes(t *testing.T) { // [C13]
 	w := newDraftMeeting(t)
-	w.mustDo(t, secretary, meeting.AddItem{ID: "group", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Công tác cán bộ"},
-		Restricted: true, Audience: []meeting.PersonID{chair}})
-	w.mustDo(t, secretary, meeting.AddItem{ID: "sub", Parent: "group", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Bổ nhiệm"}})
+	w.mustDo(t, secretary, meeting.AddItem{
+		ID:         "group",
+		Type:       meeting.ItemDecide,
+		Details:    meeting.ItemDetails{Title: "Công tác cán bộ"},
+		Restricted: true,
+		Audience:   []meeting.PersonID{chair},
+	})
+	w.mustDo(t, secretary, meeting.AddItem{
+		ID:      "sub",
+		Parent:  "group",
+		Type:    meeting.ItemDecide,
+		Details: meeting.ItemDetails{Title: "Bổ nhiệm"},
+	})
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, chair, meeting.OpenSitting{})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "sub", To: meeting.Running})

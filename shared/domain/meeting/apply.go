@@ -89,7 +89,8 @@ func (c Content) apply(e Event) (Content, bool) {
 		c.InkOpen = true
 	case InkClosed:
 		c.InkOpen = false
-	case FloorRequested, FloorRequestCancelled, FloorRequestMoved, FloorRequestsSorted, FloorGiven, SpeechLimited, SpeechEnded, SpeakerListClosed, FloorCleared, QuestionAsked, QuestionStateSet:
+	case FloorRequested, FloorRequestCancelled, FloorRequestMoved, FloorRequestsSorted, FloorGiven, SpeechLimited,
+		SpeechEnded, SpeakerListClosed, FloorCleared, QuestionAsked, QuestionStateSet:
 		return c.applyFloor(e)
 	case ConclusionRecorded, ConclusionApproved:
 		return c.applyConclusion(e)

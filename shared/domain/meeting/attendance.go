@@ -250,7 +250,10 @@ func (d *decision) checkInPresiding(register attendance.Register, who PersonID) 
 }
 
 func (s State) applyPresence(b PresenceRecorded, e Event) State {
-	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool { _, ok := s.People[who]; return !ok })
+	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool {
+		_, ok := s.People[who]
+		return !ok
+	})
 	m := attendance.PresenceChange{As: b.As, At: e.At, By: e.By}
 	if b.Sitting <= 0 || b.Sitting > len(s.Sittings) {
 		s.Attendance = s.Attendance.WithEntry(m, people...)

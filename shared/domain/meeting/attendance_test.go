@@ -43,7 +43,9 @@ func TestSittingRecordsQuorum(t *testing.T) {
 		t.Errorf("after the member came: %+v", got)
 	}
 	began := w.state.Sittings[0].Started
-	if !attendance.IsLate(w.state.Attendance.ArrivalTime(member), began) || attendance.IsLate(w.state.Attendance.ArrivalTime(chair), began) || attendance.IsLate(w.state.Attendance.ArrivalTime(viceChair), began) {
+	if !attendance.IsLate(w.state.Attendance.ArrivalTime(member), began) ||
+		attendance.IsLate(w.state.Attendance.ArrivalTime(chair), began) ||
+		attendance.IsLate(w.state.Attendance.ArrivalTime(viceChair), began) {
 		t.Error("the member alone came late")
 	}
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
@@ -98,18 +100,22 @@ func TestInvalidPresenceIsRefused(t *testing.T) {
 		c    meeting.RecordPresence
 		want meeting.Code
 	}{
-		"somebody else":              {member, checkIn(viceChair), meeting.NotAllowed},
-		"oneself and somebody else":  {member, checkIn(member, viceChair), meeting.NotAllowed},
-		"oneself on the telephone":   {member, meeting.RecordPresence{As: attendance.AttendsByPhone}, meeting.NotAllowed},
-		"oneself absent":             {member, meeting.RecordPresence{As: attendance.Absent}, meeting.NotAllowed},
-		"the screen":                 {meetingProjector, checkIn(), meeting.NotAllowed},
-		"of the screen":              {secretary, checkIn(meetingProjector), meeting.NotAllowed},
-		"of nobody":                  {secretary, checkIn("nobody"), meeting.NotFound},
-		"who is not in it":           {outsider, checkIn(), meeting.NotFound},
-		"no such presence":           {secretary, meeting.RecordPresence{As: "perhaps"}, meeting.Invalid},
-		"nothing":                    {secretary, meeting.RecordPresence{}, meeting.Invalid},
-		"no such sitting":            {secretary, meeting.RecordPresence{As: attendance.Present, Sitting: 2}, meeting.Invalid},
-		"more people than there are": {secretary, checkIn(slices.Repeat([]meeting.PersonID{viceChair}, meeting.MaxParticipants+1)...), meeting.TooMany},
+		"somebody else":             {member, checkIn(viceChair), meeting.NotAllowed},
+		"oneself and somebody else": {member, checkIn(member, viceChair), meeting.NotAllowed},
+		"oneself on the telephone":  {member, meeting.RecordPresence{As: attendance.AttendsByPhone}, meeting.NotAllowed},
+		"oneself absent":            {member, meeting.RecordPresence{As: attendance.Absent}, meeting.NotAllowed},
+		"the screen":                {meetingProjector, checkIn(), meeting.NotAllowed},
+		"of the screen":             {secretary, checkIn(meetingProjector), meeting.NotAllowed},
+		"of nobody":                 {secretary, checkIn("nobody"), meeting.NotFound},
+		"who is not in it":          {outsider, checkIn(), meeting.NotFound},
+		"no such presence":          {secretary, meeting.RecordPresence{As: "perhaps"}, meeting.Invalid},
+		"nothing":                   {secretary, meeting.RecordPresence{}, meeting.Invalid},
+		"no such sitting":           {secretary, meeting.RecordPresence{As: attendance.Present, Sitting: 2}, meeting.Invalid},
+		"more people than there are": {
+			secretary,
+			checkIn(slices.Repeat([]meeting.PersonID{viceChair}, meeting.MaxParticipants+1)...),
+			meeting.TooMany,
+		},
 	} {
 		if events, err := w.do(c.who, c.c); refusalCode(err) != c.want || len(events) > 0 {
 			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)
@@ -159,7 +165,11 @@ func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 // people who are not eligible.
 func TestLateAttendanceCommandKeepsExistingRecords(t *testing.T) {
 	w := newPublishedMeeting(t)
-	all := meeting.RecordPresence{People: []meeting.PersonID{chair, viceChair, member, "gone"}, As: attendance.Present, OnlyUnrecorded: true}
+	all := meeting.RecordPresence{
+		People:         []meeting.PersonID{chair, viceChair, member, "gone"},
+		As:             attendance.Present,
+		OnlyUnrecorded: true,
+	}
 	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent})
 	w.mustDo(t, secretary, all)
 	if got := w.state.Attendance.LatestEntry(viceChair).As; got != attendance.Absent {
@@ -173,7 +183,9 @@ func TestLateAttendanceCommandKeepsExistingRecords(t *testing.T) {
 func TestStandInCountsForQuorumIfRuleAllows(t *testing.T) {
 	w := newPublishedMeeting(t)
 	rule := committeeRule(t)
-	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", StandInFor: viceChair}})
+	w.mustDo(t, secretary, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", StandInFor: viceChair},
+	})
 	w.mustDo(t, secretary, checkIn(chair, delegate))
 	if got := w.state.Quorum(rule).Present; got != 1 {
 		t.Errorf("%d are there, with a stand-in who has no vote", got)

@@ -17,30 +17,73 @@ import (
 // itemEventKinds lists the event kinds of an item's stream. An event kind that no list in this file contains belongs to
 // the meeting stream.
 var itemEventKinds = append(floorEventKinds,
-	meeting.ConclusionRecorded{}.Kind(), meeting.ConclusionApproved{}.Kind(), meeting.ItemDetailsSet{}.Kind(), meeting.ItemReasonSet{}.Kind(), meeting.DocumentAttached{}.Kind(),
-	meeting.DocumentReplaced{}.Kind(), meeting.DocumentRetitled{}.Kind(), meeting.DocumentMoved{}.Kind(),
-	meeting.DocumentRemoved{}.Kind(), meeting.DocumentHandlingSet{}.Kind(), meeting.PresenterSet{}.Kind(), meeting.PresenterRequested{}.Kind(),
-	meeting.PresenterRequestCancelled{}.Kind(), meeting.PageShown{}.Kind(), meeting.FollowersRecalled{}.Kind(), meeting.FollowersHeld{}.Kind(),
-	meeting.InkOpened{}.Kind(), meeting.InkClosed{}.Kind(), meeting.RecusalSet{}.Kind(),
-	meeting.VotePrepared{}.Kind(), meeting.VoteRemoved{}.Kind(), meeting.VotePosed{}.Kind(), meeting.VoteOpened{}.Kind(),
-	meeting.VoteSeatChanged{}.Kind(), meeting.VoterParticipated{}.Kind(), meeting.VoteCast{}.Kind(), meeting.VotersReminded{}.Kind(),
-	meeting.VoteExtended{}.Kind(), meeting.VoteHeldOpen{}.Kind(), meeting.VoteClosed{}.Kind(), meeting.VoteTallied{}.Kind(),
-	meeting.VoteCancelled{}.Kind(), meeting.VoteAnnounced{}.Kind(), meeting.VoteCorrected{}.Kind(),
-	meeting.VoteAnnulled{}.Kind(), meeting.TellersAppointed{}.Kind(),
+	meeting.ConclusionRecorded{}.Kind(),
+	meeting.ConclusionApproved{}.Kind(),
+	meeting.ItemDetailsSet{}.Kind(),
+	meeting.ItemReasonSet{}.Kind(),
+	meeting.DocumentAttached{}.Kind(),
+	meeting.DocumentReplaced{}.Kind(),
+	meeting.DocumentRetitled{}.Kind(),
+	meeting.DocumentMoved{}.Kind(),
+	meeting.DocumentRemoved{}.Kind(),
+	meeting.DocumentHandlingSet{}.Kind(),
+	meeting.PresenterSet{}.Kind(),
+	meeting.PresenterRequested{}.Kind(),
+	meeting.PresenterRequestCancelled{}.Kind(),
+	meeting.PageShown{}.Kind(),
+	meeting.FollowersRecalled{}.Kind(),
+	meeting.FollowersHeld{}.Kind(),
+	meeting.InkOpened{}.Kind(),
+	meeting.InkClosed{}.Kind(),
+	meeting.RecusalSet{}.Kind(),
+	meeting.VotePrepared{}.Kind(),
+	meeting.VoteRemoved{}.Kind(),
+	meeting.VotePosed{}.Kind(),
+	meeting.VoteOpened{}.Kind(),
+	meeting.VoteSeatChanged{}.Kind(),
+	meeting.VoterParticipated{}.Kind(),
+	meeting.VoteCast{}.Kind(),
+	meeting.VotersReminded{}.Kind(),
+	meeting.VoteExtended{}.Kind(),
+	meeting.VoteHeldOpen{}.Kind(),
+	meeting.VoteClosed{}.Kind(),
+	meeting.VoteTallied{}.Kind(),
+	meeting.VoteCancelled{}.Kind(),
+	meeting.VoteAnnounced{}.Kind(),
+	meeting.VoteCorrected{}.Kind(),
+	meeting.VoteAnnulled{}.Kind(),
+	meeting.TellersAppointed{}.Kind(),
 )
 
 // floorEventKinds lists the event kinds of the speakers' list. They also belong to the item's stream.
 var floorEventKinds = []string{
-	meeting.FloorRequested{}.Kind(), meeting.FloorRequestCancelled{}.Kind(), meeting.FloorRequestMoved{}.Kind(), meeting.FloorRequestsSorted{}.Kind(), meeting.FloorGiven{}.Kind(),
-	meeting.SpeechLimited{}.Kind(), meeting.SpeechEnded{}.Kind(), meeting.SpeakerListClosed{}.Kind(), meeting.FloorCleared{}.Kind(),
-	meeting.QuestionAsked{}.Kind(), meeting.QuestionStateSet{}.Kind(),
+	meeting.FloorRequested{}.Kind(),
+	meeting.FloorRequestCancelled{}.Kind(),
+	meeting.FloorRequestMoved{}.Kind(),
+	meeting.FloorRequestsSorted{}.Kind(),
+	meeting.FloorGiven{}.Kind(),
+	meeting.SpeechLimited{}.Kind(),
+	meeting.SpeechEnded{}.Kind(),
+	meeting.SpeakerListClosed{}.Kind(),
+	meeting.FloorCleared{}.Kind(),
+	meeting.QuestionAsked{}.Kind(),
+	meeting.QuestionStateSet{}.Kind(),
 }
 
 var sealedEventKinds = []string{meeting.BallotSealed{}.Kind(), meeting.VoteCounted{}.Kind()}
 
-var secretariatEventKinds = []string{official.RemarkAdded{}.Kind(), meeting.NoteTaken{}.Kind(), meeting.NoteEdited{}.Kind(), meeting.NoteRemoved{}.Kind(),
-	meeting.SpeakerCorrected{}.Kind(), meeting.AttendanceCorrectionExplained{}.Kind(),
-	meeting.SubmissionRequested{}.Kind(), meeting.SubmitterReminded{}.Kind(), meeting.Submitted{}.Kind(), meeting.SubmissionResolved{}.Kind()}
+var secretariatEventKinds = []string{
+	official.RemarkAdded{}.Kind(),
+	meeting.NoteTaken{}.Kind(),
+	meeting.NoteEdited{}.Kind(),
+	meeting.NoteRemoved{}.Kind(),
+	meeting.SpeakerCorrected{}.Kind(),
+	meeting.AttendanceCorrectionExplained{}.Kind(),
+	meeting.SubmissionRequested{}.Kind(),
+	meeting.SubmitterReminded{}.Kind(),
+	meeting.Submitted{}.Kind(),
+	meeting.SubmissionResolved{}.Kind(),
+}
 
 // Events about service requests go to two streams: the stream for the meeting's secretaries and the requester's inbox.
 // An announcement goes to the stream that its recipients read.
@@ -84,7 +127,12 @@ func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 	s := newOpenMeeting(t).state
 	streams := []meeting.Stream{{}, meeting.AbsenceStream(), meeting.InboxStream(member)}
 	for _, item := range []meeting.ItemID{"", "alpha"} {
-		streams = append(streams, generalStream(item), meeting.SealedStream(item), meeting.SecretariatStream(item), meeting.ScriptStream(item))
+		streams = append(streams,
+			generalStream(item),
+			meeting.SealedStream(item),
+			meeting.SecretariatStream(item),
+			meeting.ScriptStream(item),
+		)
 	}
 	for _, kind := range meeting.EventKinds() {
 		rapid.Check(t, func(rt *rapid.T) {
@@ -310,12 +358,16 @@ func TestOnlyAudienceSeesRestrictedItem(t *testing.T) {
 // participants.
 func TestRoomProjectorIsReadOnly(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := runRandomCommands(rt, t, func(_ *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
-			_, takesPart := before.People[roomProjector]
-			if who == roomProjector && !takesPart && len(events) > 0 {
-				rt.Fatalf("the wall did %s: %v", c.Kind(), events)
-			}
-		})
+		w := runRandomCommands(
+			rt,
+			t,
+			func(_ *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
+				_, takesPart := before.People[roomProjector]
+				if who == roomProjector && !takesPart && len(events) > 0 {
+					rt.Fatalf("the wall did %s: %v", c.Kind(), events)
+				}
+			},
+		)
 		if _, takesPart := w.state.People[roomProjector]; takesPart {
 			return // a secretary has made it a participant
 		}
@@ -331,7 +383,9 @@ func TestRoomProjectorIsReadOnly(t *testing.T) {
 				}
 			}
 		}
-		if w.state.MaySeeMeeting(roomProjector) != (w.state.Exists() && w.state.Phase != meeting.Draft) || w.state.MayRSVP(roomProjector) || w.state.MayChair(roomProjector) {
+		if w.state.MaySeeMeeting(roomProjector) != (w.state.Exists() && w.state.Phase != meeting.Draft) ||
+			w.state.MayRSVP(roomProjector) ||
+			w.state.MayChair(roomProjector) {
 			rt.Fatalf("%s: the wall is taken for a person", w.state.Phase)
 		}
 	})

@@ -96,7 +96,13 @@ func (e Event) toAnnouncement(b AnnouncementMade) secretariat.Announcement {
 func (e Event) applyToServiceRequests(all secretariat.ServiceRequests) secretariat.ServiceRequests {
 	switch b := e.Body.(type) {
 	case ServiceRequested:
-		return all.Add(secretariat.ServiceRequest{ID: b.Call, Person: b.Person, Kind: b.Type, Text: b.Text, RequestedAt: e.At})
+		return all.Add(secretariat.ServiceRequest{
+			ID:          b.Call,
+			Person:      b.Person,
+			Kind:        b.Type,
+			Text:        b.Text,
+			RequestedAt: e.At,
+		})
 	case ServiceStateSet:
 		return all.SetState(b.Call, b.State, e.By)
 	}
@@ -152,7 +158,8 @@ func (d *decision) requestService(c RequestService) error {
 	if _, taken := d.state.Secretariat[""].ServiceRequests.Find(c.Call); taken {
 		return newRefusal(IDAlreadyUsed, "call")
 	}
-	if mine.CountRecent(d.now) >= secretariat.MaxRecent || d.state.Secretariat[""].ServiceRequests.CountPending() >= secretariat.MaxServiceRequests {
+	if mine.CountRecent(d.now) >= secretariat.MaxRecent ||
+		d.state.Secretariat[""].ServiceRequests.CountPending() >= secretariat.MaxServiceRequests {
 		return newRefusal(TooMany, "service_requests")
 	}
 	d.emitServiceEvent(who, ServiceRequested{c.Call, who, c.Type, body})
@@ -167,7 +174,9 @@ func (d *decision) setServiceState(c SetServiceState) error {
 	}
 	mine := there && call.Person == d.actor.Person
 	switch {
-	case c.State != secretariat.ServiceRequestSeen && c.State != secretariat.ServiceRequestDone && c.State != secretariat.ServiceRequestWithdrawn:
+	case c.State != secretariat.ServiceRequestSeen &&
+		c.State != secretariat.ServiceRequestDone &&
+		c.State != secretariat.ServiceRequestWithdrawn:
 		return newRefusal(Invalid, "state")
 	case !there && !serves:
 		return newRefusal(NotAllowed, c.Kind())

@@ -66,7 +66,11 @@ func TestServiceRequestAndAnnouncementLimits(t *testing.T) { // [C31] [C32]
 		"no such kind": meeting.RequestService{Call: "c", Type: "tea"},
 		"water, text":  meeting.RequestService{Call: "c", Type: secretariat.ServiceKindWater, Text: "ngay"},
 		"no question":  meeting.RequestService{Call: "c", Type: secretariat.ServiceKindQuestion},
-		"a speech":     meeting.RequestService{Call: "c", Type: secretariat.ServiceKindQuestion, Text: strings.Repeat("ế", secretariat.MaxServiceTextLen+1)},
+		"a speech": meeting.RequestService{
+			Call: "c",
+			Type: secretariat.ServiceKindQuestion,
+			Text: strings.Repeat("ế", secretariat.MaxServiceTextLen+1),
+		},
 		"no id":        meeting.RequestService{Type: secretariat.ServiceKindWater},
 		"to two":       meeting.Announce{Notice: "w", Item: "alpha", To: member, Text: "Một"},
 		"nothing said": meeting.Announce{Notice: "w"},
@@ -76,7 +80,11 @@ func TestServiceRequestAndAnnouncementLimits(t *testing.T) { // [C31] [C32]
 		}
 	}
 	for n := range secretariat.MaxRecent {
-		w.mustDo(t, delegate, meeting.RequestService{Call: secretariat.ServiceRequestID(fmt.Sprint(n)), Type: secretariat.ServiceKindQuestion, Text: fmt.Sprint(n)})
+		w.mustDo(t, delegate, meeting.RequestService{
+			Call: secretariat.ServiceRequestID(fmt.Sprint(n)),
+			Type: secretariat.ServiceKindQuestion,
+			Text: fmt.Sprint(n),
+		})
 		w.mustDo(t, chair, meeting.Announce{Notice: secretariat.AnnouncementID(fmt.Sprint(n)), Text: fmt.Sprint(n)})
 	}
 	call := meeting.RequestService{Call: "more", Type: secretariat.ServiceKindPen}

@@ -133,7 +133,10 @@ func TestRescheduleMovesDeadlinesOfAdvanceVotes(t *testing.T) { // [C39]
 	w.mustDo(t, secretary, meeting.OpenVote{Item: "alpha", Vote: "open"})
 	for _, step := range []struct{ start, prepared, open int }{{11, 9, 9}, {5, 3, 9}, {1, 3, 9}} {
 		w.mustDo(t, secretary, meeting.Reschedule{Starts: day(step.start), Reason: "Bão"})
-		vote := func(id meeting.VoteID) meeting.Voting { v, _ := w.state.Contents["alpha"].FindVote(id); return v }
+		vote := func(id meeting.VoteID) meeting.Voting {
+			v, _ := w.state.Contents["alpha"].FindVote(id)
+			return v
+		}
 		prepared := vote("prepared").Plan.Until
 		open := vote("open").Deadline
 		afterwards := vote("afterwards").Plan.Until
@@ -223,7 +226,10 @@ func TestRescheduleDropsCheckInsForTheOldTime(t *testing.T) { // [C39]
 }
 
 func TestNewDateAfterPostponementMovesAwaitedSubmissions(t *testing.T) { // [C39]
-	for name, c := range map[string]struct{ dueMeanwhile, want string }{"unchanged": {"", "2026-12-04"}, "set meanwhile": {"2026-12-02", "2026-12-02"}} {
+	for name, c := range map[string]struct{ dueMeanwhile, want string }{
+		"unchanged":     {"", "2026-12-04"},
+		"set meanwhile": {"2026-12-02", "2026-12-02"},
+	} {
 		w := newPublishedMeeting(t)
 		w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"})
 		w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: "2026-11-27"})

@@ -158,7 +158,9 @@ func (d *decision) reportChairConnection(c ReportChairConnection) {
 }
 
 func (d *decision) reassignAfterPeopleRemoved(c Reassign) error {
-	secretary := d.state.firstByPrecedence(func(p Participant) bool { return p.HasRole(Secretary) && !slices.Contains(c.Removed, p.Person) })
+	secretary := d.state.firstByPrecedence(func(p Participant) bool {
+		return p.HasRole(Secretary) && !slices.Contains(c.Removed, p.Person)
+	})
 	if secretary == "" {
 		secretary = c.Successor.Person
 		if err := d.reassignMeeting(c); err != nil {
@@ -190,7 +192,13 @@ func (d *decision) reassignItems(secretary PersonID, removed []PersonID) {
 			}
 		}
 		given[id] = sortedPeople(append(slices.Clone(item.Audience), to))
-		d.emit("", AudienceSet{ID: id, Restricted: true, Audience: given[id], Wider: item.Wider, Inherited: item.Inherited})
+		d.emit("", AudienceSet{
+			ID:         id,
+			Restricted: true,
+			Audience:   given[id],
+			Wider:      item.Wider,
+			Inherited:  item.Inherited,
+		})
 	}
 }
 
@@ -207,7 +215,9 @@ func (d *decision) reassignMeeting(c Reassign) error {
 	if successor.HasRole(Secretary) {
 		return nil
 	}
-	successor.Roles = append(slices.DeleteFunc(slices.Clone(successor.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)
+	successor.Roles = append(slices.DeleteFunc(slices.Clone(successor.Roles), func(f Role) bool {
+		return f == Guest || f == Projector
+	}), Secretary)
 	if successor, err = successor.normalize(); err != nil {
 		return err
 	}
@@ -220,8 +230,12 @@ func (d *decision) reassignMeeting(c Reassign) error {
 func (d *decision) rightsToActForChair(c AllowActing) (mayConsent, mayActWithoutConsent, mayRevoke bool) {
 	me := d.state.People[d.actor.Person]
 	_, chairs := d.state.mayActAsChair(d.actor.Person)
-	mayConsent = me.HasRole(Chair) || chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person) || me.HasRole(Secretary) && len(d.state.Sittings) == 0
-	mayActWithoutConsent = me.HasRole(Secretary) && c.Person == d.actor.Person && (!d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned)
+	mayConsent = me.HasRole(Chair) ||
+		chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person) ||
+		me.HasRole(Secretary) && len(d.state.Sittings) == 0
+	mayActWithoutConsent = me.HasRole(Secretary) &&
+		c.Person == d.actor.Person &&
+		(!d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned)
 	mayRevoke = !c.On && (c.Person == d.actor.Person || chairs)
 	return mayConsent, mayActWithoutConsent, mayRevoke
 }

@@ -61,7 +61,9 @@ func TestFormerChairCannotCloseMeeting(t *testing.T) {
 // Two deputies try to become the presiding chair at the same time. The first succeeds and the second is refused.
 func TestSecondConcurrentChairHandoverIsRefused(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", Roles: []meeting.Role{meeting.Chair}}})
+	w.mustDo(t, secretary, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", Roles: []meeting.Role{meeting.Chair}},
+	})
 	w.mustDo(t, viceChair, meeting.PassChair{To: viceChair, ExpectedChair: chair})
 	if _, err := w.do(delegate, meeting.PassChair{To: delegate, ExpectedChair: chair}); refusalCode(err) != meeting.BadState {
 		t.Errorf("taken from who had just taken it: %v", err)

@@ -13,7 +13,14 @@ import (
 // A new event with a time in its body must be corrected with its period, or be listed here.
 func TestEveryTimeInAnEventIsCorrectedOrKept(t *testing.T) { // [E15]
 	// Planned dates, and the time of a timestamp authority.
-	kept := []string{"clock.doubted", "meeting.created", "meeting.described", "official.comments_requested", "official.version_extended", "vote.prepared"}
+	kept := []string{
+		"clock.doubted",
+		"meeting.created",
+		"meeting.described",
+		"official.comments_requested",
+		"official.version_extended",
+		"vote.prepared",
+	}
 	const sampleTime = "2026-11-24T01:30:00"
 	var unchanged []string
 	for _, kind := range meeting.EventKinds() {

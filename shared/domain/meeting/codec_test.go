@@ -207,7 +207,11 @@ func FuzzDecodeBody(f *testing.F) {
 			return
 		}
 		for _, item := range []meeting.ItemID{"", "alpha", "delta"} {
-			stateFingerprint(t, meeting.Apply(s, meeting.Event{Stream: meeting.InkStream(meeting.LayerID{Item: item, Document: "report"}), At: meetingStartTime, Body: body}))
+			stateFingerprint(t, meeting.Apply(s, meeting.Event{
+				Stream: meeting.InkStream(meeting.LayerID{Item: item, Document: "report"}),
+				At:     meetingStartTime,
+				Body:   body,
+			}))
 			before := stateFingerprint(t, s)
 			next := meeting.Apply(s, meeting.Event{Stream: generalStream(item), At: meetingStartTime, Body: body})
 			stateFingerprint(t, next)

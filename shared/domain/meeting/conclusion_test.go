@@ -10,7 +10,11 @@ import (
 )
 
 // commandKindsAllowedAfterClose are the command kinds, besides notes, that a closed meeting still accepts.
-var commandKindsAllowedAfterClose = []string{meeting.RecordConclusion{}.Kind(), meeting.ApproveConclusion{}.Kind(), meeting.AttachDocument{}.Kind()}
+var commandKindsAllowedAfterClose = []string{
+	meeting.RecordConclusion{}.Kind(),
+	meeting.ApproveConclusion{}.Kind(),
+	meeting.AttachDocument{}.Kind(),
+}
 
 // sampleConclusionCommands returns one valid conclusion command of each kind for the test item "alpha".
 func sampleConclusionCommands() []meeting.Command {
@@ -28,7 +32,11 @@ func TestConclusionRevisionsAreAppendOnly(t *testing.T) { // [C33]
 		return w.state.Contents["alpha"].Conclusion()
 	}
 	first, n := record(secretary, " Thống nhất  phương án 1 \r\n\r\nGiao Sở Tài chính ")
-	if n != 1 || first.Text != "Thống nhất phương án 1\n\nGiao Sở Tài chính" || first.By != secretary || !first.At.Equal(w.now) || first.Correction {
+	if n != 1 ||
+		first.Text != "Thống nhất phương án 1\n\nGiao Sở Tài chính" ||
+		first.By != secretary ||
+		!first.At.Equal(w.now) ||
+		first.Correction {
 		t.Errorf("%d: %+v", n, first)
 	}
 	if _, n := record(secondSecretary, first.Text); n != 1 {
@@ -143,7 +151,13 @@ func TestDocumentsCanBeAddedAfterClose(t *testing.T) { // [C33]
 		t.Errorf("%+v", d)
 	}
 	wantRefusal(t, w, secretary, meeting.RemoveDocument{Item: "alpha", Document: "report"}, meeting.BadState)
-	wantRefusal(t, w, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "notice", Hash: fakeHash("d"), Name: "a.pdf", Pages: 1, Bytes: 9}, meeting.BadState)
+	wantRefusal(
+		t,
+		w,
+		secretary,
+		meeting.ReplaceDocument{Item: "alpha", Document: "notice", Hash: fakeHash("d"), Name: "a.pdf", Pages: 1, Bytes: 9},
+		meeting.BadState,
+	)
 	wantRefusal(t, w, chair, meeting.RemoveDocument{Item: "alpha", Document: "notice"}, meeting.NotAllowed)
 	w.mustDo(t, secretary, meeting.RetitleDocument{Item: "alpha", Document: "notice", Title: "Thông báo kết luận"})
 	w.mustDo(t, secretary, meeting.RemoveDocument{Item: "alpha", Document: "notice"})

@@ -63,7 +63,14 @@ func consultationCommands() []Command {
 }
 
 func consultationEventBodies() []Body {
-	return []Body{ConsultationPlanned{}, ConsultationSubmitted{}, ConsultationReturned{}, ConsultationSent{}, ConsultationReported{}, AnswerRecorded{}}
+	return []Body{
+		ConsultationPlanned{},
+		ConsultationSubmitted{},
+		ConsultationReturned{},
+		ConsultationSent{},
+		ConsultationReported{},
+		AnswerRecorded{},
+	}
 }
 
 func (c Consultation) apply(e Event) Consultation {
@@ -126,7 +133,9 @@ func (s State) ConsultedMembers() []PersonID {
 
 // BodyMembers returns the current memberships of a consultation's body, without people who have left the roster.
 func (s State) BodyMembers(room roster.State, now time.Time) []org.Membership {
-	return slices.DeleteFunc(room.Org.MembersOn(s.Body, org.DateOf(now)), func(m org.Membership) bool { return room.People[m.Person].ID == "" })
+	return slices.DeleteFunc(room.Org.MembersOn(s.Body, org.DateOf(now)), func(m org.Membership) bool {
+		return room.People[m.Person].ID == ""
+	})
 }
 
 // DiffersFromBody reports whether a draft with a binding rule has other members, or another Chairman, than its body has
@@ -192,8 +201,11 @@ func ConsultationVerdict(r poll.Result) poll.Phrase {
 	case isDecidedByMajority:
 		figures = phrase("consultation.figures.of_answers", r.For, r.Base, r.Needed)
 	}
-	return phrase(map[poll.Verdict]string{poll.Passed: "consultation.verdict.passed", poll.Failed: "consultation.verdict.failed",
-		poll.Undecided: "consultation.verdict.undecided", poll.NonBinding: "consultation.verdict.noted"}[r.Verdict], r.WithSilenceNote(figures))
+	return phrase(
+		map[poll.Verdict]string{poll.Passed: "consultation.verdict.passed", poll.Failed: "consultation.verdict.failed",
+			poll.Undecided: "consultation.verdict.undecided", poll.NonBinding: "consultation.verdict.noted"}[r.Verdict],
+		r.WithSilenceNote(figures),
+	)
 }
 
 // decideConsultationCommand decides a client's command for a consultation. If handled is false, the rules for meetings

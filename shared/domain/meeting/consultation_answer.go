@@ -73,8 +73,13 @@ func (s State) AnswerDocument(who PersonID) official.Document {
 	if a.Form.File.Hash == "" {
 		return doc
 	}
-	v := official.Version{Version: 1, State: official.Approved, File: a.Form.File, Anchors: official.Anchors{Chair: a.Form.Anchor},
-		Signers: official.Signers{Chair: official.Signer{Person: who, Name: s.People[who].Name}}}
+	v := official.Version{
+		Version: 1,
+		State:   official.Approved,
+		File:    a.Form.File,
+		Anchors: official.Anchors{Chair: a.Form.Anchor},
+		Signers: official.Signers{Chair: official.Signer{Person: who, Name: s.People[who].Name}},
+	}
 	if a.IsSigned() {
 		v.Revisions = []official.Revision{{File: a.Form.Signed, Signatures: []official.Signature{a.Form.Signature}}}
 	}
@@ -217,7 +222,15 @@ func (d *decision) publishAnswerFiles() {
 				return
 			}
 			id := DocumentID("answer-" + itoa(n+1) + "-" + f.Hash[:16])
-			d.emit(ConsultationItem, DocumentAttached{Document: id, Title: title + member.Name, Hash: f.Hash, Name: name, Pages: f.Pages, Bytes: f.Bytes, AddedAfterClose: true})
+			d.emit(ConsultationItem, DocumentAttached{
+				Document:        id,
+				Title:           title + member.Name,
+				Hash:            f.Hash,
+				Name:            name,
+				Pages:           f.Pages,
+				Bytes:           f.Bytes,
+				AddedAfterClose: true,
+			})
 		}
 		attach("Phiếu ký số của ", answerFormFileName, a.Form.Signed)
 		attach("Tệp kèm ý kiến của ", a.File.Name, a.File.File)

@@ -201,7 +201,9 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 		return newRefusal(ClockInDoubt, "deadline")
 	case s.DiffersFromBody(d.actor.Roster, d.now):
 		return newRefusal(BodyMembersDiffer, "members")
-	case slices.ContainsFunc(s.Contents[ConsultationItem].Documents, func(doc Document) bool { return d.actor.Roster.ErasedFiles[doc.LatestVersion().Hash] }):
+	case slices.ContainsFunc(s.Contents[ConsultationItem].Documents, func(doc Document) bool {
+		return d.actor.Roster.ErasedFiles[doc.LatestVersion().Hash]
+	}):
 		return newRefusal(NotFound, "document")
 	}
 	desc := s.Description

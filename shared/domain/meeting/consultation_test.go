@@ -30,9 +30,17 @@ func sampleConsultationPlan() meeting.PlanConsultation {
 }
 
 func sampleConsultationCommands() []meeting.Command {
-	return []meeting.Command{sampleConsultationPlan(), meeting.SubmitConsultation{}, meeting.ReturnConsultation{Submission: 1, Reason: "Thiếu tờ trình"},
-		meeting.SendConsultation{Submission: 1}, answerWith(agree, disagree), meeting.RemindConsulted{},
-		meeting.ExtendConsultation{Until: consultationStart.AddDate(0, 0, 10)}, meeting.CloseConsultation{}, meeting.ReportConsultation{Meeting: "next"}}
+	return []meeting.Command{
+		sampleConsultationPlan(),
+		meeting.SubmitConsultation{},
+		meeting.ReturnConsultation{Submission: 1, Reason: "Thiếu tờ trình"},
+		meeting.SendConsultation{Submission: 1},
+		answerWith(agree, disagree),
+		meeting.RemindConsulted{},
+		meeting.ExtendConsultation{Until: consultationStart.AddDate(0, 0, 10)},
+		meeting.CloseConsultation{},
+		meeting.ReportConsultation{Meeting: "next"},
+	}
 }
 
 // consultationStart is a Friday morning in Vietnam.
@@ -49,7 +57,13 @@ type consultation struct {
 
 // try gives a command as a person, or as the server if who is empty.
 func (c *consultation) try(who meeting.PersonID, cmd meeting.Command) meeting.Code {
-	actor := meeting.Actor{Person: who, IsRoomSecretary: who == secretary, IsServer: who == "", RemovedFromRoster: c.removed, Roster: c.room}
+	actor := meeting.Actor{
+		Person:            who,
+		IsRoomSecretary:   who == secretary,
+		IsServer:          who == "",
+		RemovedFromRoster: c.removed,
+		Roster:            c.room,
+	}
 	switch cmd.(type) {
 	case meeting.AttachAnswerForm, meeting.SignOfficial:
 		actor.IsServer = true
@@ -87,7 +101,15 @@ func draftConsultation(t *testing.T, plan meeting.PlanConsultation) *consultatio
 	leader := setMember(chair)
 	leader.Participant.Chairman = true
 	leader.Participant.Roles = []meeting.Role{meeting.Chair}
-	c.want("", secretary, meeting.Create{Description: meeting.Description{Title: "Phiếu", Purpose: meeting.ForOpinions}, Creator: meeting.Participant{Name: "Vân"}}, plan)
+	c.want(
+		"",
+		secretary,
+		meeting.Create{
+			Description: meeting.Description{Title: "Phiếu", Purpose: meeting.ForOpinions},
+			Creator:     meeting.Participant{Name: "Vân"},
+		},
+		plan,
+	)
 	c.want(meeting.ConsultationIncomplete, secretary, meeting.SubmitConsultation{})
 	c.want("", secretary, leader, setMember(viceChair), setMember(member), setMember(delegate), setMember(invitedPerson))
 	return c
@@ -135,8 +157,22 @@ func TestMembersGetWhatTheLeaderApproved(t *testing.T) { // [Y2]
 		t.Error("the leader sees a draft that was not submitted")
 	}
 	c.want("", secretary, meeting.SubmitConsultation{})
-	document := meeting.AttachDocument{Item: meeting.ConsultationItem, Document: "d", Hash: fakeHash("a"), Name: "a.pdf", Pages: 1, Bytes: 1}
-	c.want(meeting.ConsultationFrozen, secretary, sampleConsultationPlan(), document, setMember(guest), meeting.RemoveParticipant{Person: member})
+	document := meeting.AttachDocument{
+		Item:     meeting.ConsultationItem,
+		Document: "d",
+		Hash:     fakeHash("a"),
+		Name:     "a.pdf",
+		Pages:    1,
+		Bytes:    1,
+	}
+	c.want(
+		meeting.ConsultationFrozen,
+		secretary,
+		sampleConsultationPlan(),
+		document,
+		setMember(guest),
+		meeting.RemoveParticipant{Person: member},
+	)
 	c.want("", secretary, meeting.ReturnConsultation{Submission: 1}, document, meeting.SubmitConsultation{})
 	c.want(meeting.ChangedSinceRead, chair, meeting.SendConsultation{Submission: 1})
 	c.removed = map[meeting.PersonID]bool{delegate: true}
@@ -169,7 +205,11 @@ func TestLateAnswerIsKeptButNotCounted(t *testing.T) { // [Y3] [Y4]
 	c.want(meeting.NeedsReason, member, answerWith(agree, otherOpinion))
 	c.want(meeting.Invalid, member, answerWith(agree), answerWith(agree, 3))
 	c.want("", member, answerWith(disagree, disagree), answerWith(agree, agree))
-	c.want("", "", meeting.EndVote{Item: meeting.ConsultationItem, Vote: "q1"}, meeting.ExtendVote{Item: meeting.ConsultationItem, Vote: "q1", Until: c.Ends.Add(time.Minute)})
+	c.want("", "", meeting.EndVote{Item: meeting.ConsultationItem, Vote: "q1"}, meeting.ExtendVote{
+		Item:  meeting.ConsultationItem,
+		Vote:  "q1",
+		Until: c.Ends.Add(time.Minute),
+	})
 	c.reachDeadline()
 	c.want("", viceChair, answerWith(agree, agree)) // within the extension after an outage
 	c.now = c.now.Add(time.Minute)
@@ -192,7 +232,12 @@ func TestLateAnswerIsKeptButNotCounted(t *testing.T) { // [Y3] [Y4]
 }
 
 func TestFewAnswersDecideNothing(t *testing.T) { // [Y4]
-	ofPresent := poll.Rule{Set: poll.RuleSetCustom, Base: poll.OfPresent, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}, Quorum: poll.RequiredFraction{Num: 2, Den: 3}}
+	ofPresent := poll.Rule{
+		Set:    poll.RuleSetCustom,
+		Base:   poll.OfPresent,
+		Need:   poll.RequiredFraction{Num: 1, Den: 2, More: true},
+		Quorum: poll.RequiredFraction{Num: 2, Den: 3},
+	}
 	for _, test := range []struct {
 		rule    poll.Rule
 		marks   []int // of chair, viceChair, member and delegate
@@ -231,7 +276,13 @@ func TestSignatureBelongsToOneAnswer(t *testing.T) { // [Y6]
 		return meeting.AttachAnswerForm{AnsweredAt: c.now, Form: secretariat.AnswerForm{File: file(letter)}}
 	}
 	sign := func(unsigned, signed string) meeting.Command {
-		return meeting.SignOfficial{OfficialRef: meeting.AnswerRef, Version: 1, PreviousHash: fakeHash(unsigned), File: file(signed), Signatures: []official.Signature{{Role: official.ChairSigner}}}
+		return meeting.SignOfficial{
+			OfficialRef:  meeting.AnswerRef,
+			Version:      1,
+			PreviousHash: fakeHash(unsigned),
+			File:         file(signed),
+			Signatures:   []official.Signature{{Role: official.ChairSigner}},
+		}
 	}
 	c.want(meeting.NotFound, member, form("a"))
 	c.want("", member, answerWith(agree, agree), form("a"), sign("a", "b"))
@@ -254,11 +305,25 @@ func TestSignatureBelongsToOneAnswer(t *testing.T) { // [Y6]
 
 func TestBindingConsultationAsksTheWholeBody(t *testing.T) { // [Y2]
 	c := &consultation{t: t, now: consultationStart}
-	c.room.People = map[meeting.PersonID]roster.Person{chair: {ID: chair, Name: "An"}, member: {ID: member, Name: "Bình"}, delegate: {ID: delegate, Name: "Chi"}}
-	c.room.Org.Bodies = map[org.BodyID]org.Body{"b": {ID: "b", Members: []org.Membership{{Person: chair, Role: org.Chairman}, {Person: "removed"},
-		{Person: member, Period: org.Period{Until: org.DateOf(c.now)}}, {Person: delegate}}}}
+	c.room.People = map[meeting.PersonID]roster.Person{
+		chair:    {ID: chair, Name: "An"},
+		member:   {ID: member, Name: "Bình"},
+		delegate: {ID: delegate, Name: "Chi"},
+	}
+	c.room.Org.Bodies = map[org.BodyID]org.Body{
+		"b": {ID: "b", Members: []org.Membership{{Person: chair, Role: org.Chairman}, {Person: "removed"},
+			{Person: member, Period: org.Period{Until: org.DateOf(c.now)}}, {Person: delegate}}},
+	}
 	plan := sampleConsultationPlan()
-	c.want("", secretary, meeting.Create{Description: meeting.Description{Title: "Phiếu", Purpose: meeting.ForOpinions, Body: "b"}, Creator: meeting.Participant{Name: "Vân"}}, plan)
+	c.want(
+		"",
+		secretary,
+		meeting.Create{
+			Description: meeting.Description{Title: "Phiếu", Purpose: meeting.ForOpinions, Body: "b"},
+			Creator:     meeting.Participant{Name: "Vân"},
+		},
+		plan,
+	)
 	withoutChairman := meeting.SetParticipant{Participant: c.People[chair]}
 	withoutChairman.Participant.Chairman = false
 	for _, edit := range []meeting.Command{meeting.RemoveParticipant{Person: delegate}, setMember(guest), withoutChairman} {
@@ -272,6 +337,12 @@ func TestBindingConsultationAsksTheWholeBody(t *testing.T) { // [Y2]
 	c.want("", secretary, meeting.SubmitConsultation{})
 	c.now = c.now.AddDate(0, 0, 1) // a term ends while the draft waits
 	c.want(meeting.BodyMembersDiffer, chair, meeting.SendConsultation{Submission: 1})
-	c.want("", secretary, meeting.ReturnConsultation{Submission: 1}, meeting.RemoveParticipant{Person: member}, meeting.SubmitConsultation{})
+	c.want(
+		"",
+		secretary,
+		meeting.ReturnConsultation{Submission: 1},
+		meeting.RemoveParticipant{Person: member},
+		meeting.SubmitConsultation{},
+	)
 	c.want("", chair, meeting.SendConsultation{Submission: 2})
 }

@@ -174,7 +174,8 @@ func (c CorrectAttendance) stay(sitting Sitting, now time.Time) (attendance.Stay
 	for i, span := range c.Spans {
 		span = attendance.Span{From: span.From.UTC().Truncate(time.Millisecond), To: span.To.UTC().Truncate(time.Millisecond)}
 		validFrom := span.From.IsZero() && i == 0 || span.From.After(previous) && span.From.Before(end)
-		validTo := span.To.IsZero() && i == len(c.Spans)-1 || span.To.After(span.From) && span.To.After(sitting.Started) && span.To.Before(end)
+		validTo := span.To.IsZero() && i == len(c.Spans)-1 ||
+			span.To.After(span.From) && span.To.After(sitting.Started) && span.To.Before(end)
 		if !validFrom || !validTo {
 			return out, newRefusal(OutsideSitting, "spans")
 		}

@@ -47,28 +47,36 @@ func TestAttendanceCorrectionMustAgreeWithTheRecord(t *testing.T) { // [C37]
 		c    meeting.CorrectAttendance
 		want meeting.Code
 	}{
-		"chair absent":             {correction(chair, absent), meeting.PersonPresided},
-		"chair leaves too early":   {correction(chair, present, span{To: minute(25)}), meeting.PersonPresided},
-		"chair leaves afterwards":  {correction(chair, present, span{To: minute(31)}), ""},
-		"next chair arrives late":  {correction(viceChair, present, span{From: minute(31)}), meeting.PersonPresided},
-		"next chair is in time":    {correction(viceChair, present, span{From: minute(25)}), ""},
-		"voter absent":             {correction(member, absent), meeting.PersonVoted},
-		"voter by phone":           {correction(member, phone), meeting.PersonVoted},
-		"voter away for the vote":  {correction(member, present, span{To: minute(15)}, span{From: minute(25)}), meeting.PersonVoted},
-		"voter away later":         {correction(member, present, span{To: minute(25)}, span{From: minute(35)}), ""},
-		"speaker absent":           {correction(delegate, absent), meeting.PersonSpoke},
-		"speaker by phone":         {correction(delegate, phone), ""},
-		"note taker absent":        {correction(secretary, absent), meeting.PersonTookNotes},
-		"silent person absent":     {correction(secondSecretary, absent), ""},
-		"arrives after the end":    {correction(guest, present, span{From: minute(61)}), meeting.OutsideSitting},
-		"leaves before arriving":   {correction(guest, present, span{From: minute(20), To: minute(10)}), meeting.OutsideSitting},
-		"overlapping spans":        {correction(guest, present, span{To: minute(20)}, span{From: minute(10)}), meeting.OutsideSitting},
-		"absent with times":        {correction(guest, absent, span{}), meeting.Invalid},
-		"too many spans":           {correction(guest, present, make([]span, attendance.MaxSpans+1)...), meeting.TooMany},
-		"not a participant":        {correction(outsider, present), meeting.NotFound},
-		"projector":                {correction(meetingProjector, present), meeting.NotFound},
-		"no reason":                {meeting.CorrectAttendance{Sitting: 1, Person: guest, As: present, Reason: " "}, meeting.NeedsReason},
-		"long reason":              {meeting.CorrectAttendance{Sitting: 1, Person: guest, As: present, Reason: strings.Repeat("a", secretariat.MaxCorrectionReason+1)}, meeting.Invalid},
+		"chair absent":            {correction(chair, absent), meeting.PersonPresided},
+		"chair leaves too early":  {correction(chair, present, span{To: minute(25)}), meeting.PersonPresided},
+		"chair leaves afterwards": {correction(chair, present, span{To: minute(31)}), ""},
+		"next chair arrives late": {correction(viceChair, present, span{From: minute(31)}), meeting.PersonPresided},
+		"next chair is in time":   {correction(viceChair, present, span{From: minute(25)}), ""},
+		"voter absent":            {correction(member, absent), meeting.PersonVoted},
+		"voter by phone":          {correction(member, phone), meeting.PersonVoted},
+		"voter away for the vote": {correction(member, present, span{To: minute(15)}, span{From: minute(25)}), meeting.PersonVoted},
+		"voter away later":        {correction(member, present, span{To: minute(25)}, span{From: minute(35)}), ""},
+		"speaker absent":          {correction(delegate, absent), meeting.PersonSpoke},
+		"speaker by phone":        {correction(delegate, phone), ""},
+		"note taker absent":       {correction(secretary, absent), meeting.PersonTookNotes},
+		"silent person absent":    {correction(secondSecretary, absent), ""},
+		"arrives after the end":   {correction(guest, present, span{From: minute(61)}), meeting.OutsideSitting},
+		"leaves before arriving":  {correction(guest, present, span{From: minute(20), To: minute(10)}), meeting.OutsideSitting},
+		"overlapping spans":       {correction(guest, present, span{To: minute(20)}, span{From: minute(10)}), meeting.OutsideSitting},
+		"absent with times":       {correction(guest, absent, span{}), meeting.Invalid},
+		"too many spans":          {correction(guest, present, make([]span, attendance.MaxSpans+1)...), meeting.TooMany},
+		"not a participant":       {correction(outsider, present), meeting.NotFound},
+		"projector":               {correction(meetingProjector, present), meeting.NotFound},
+		"no reason":               {meeting.CorrectAttendance{Sitting: 1, Person: guest, As: present, Reason: " "}, meeting.NeedsReason},
+		"long reason": {
+			meeting.CorrectAttendance{
+				Sitting: 1,
+				Person:  guest,
+				As:      present,
+				Reason:  strings.Repeat("a", secretariat.MaxCorrectionReason+1),
+			},
+			meeting.Invalid,
+		},
 		"sitting that never began": {meeting.CorrectAttendance{Sitting: 2, Person: guest, As: present, Reason: "Nhầm"}, meeting.NotFound},
 	} {
 		w := newMeetingToCorrect(t)
@@ -86,7 +94,13 @@ func TestAttendanceCorrectionMustAgreeWithTheRecord(t *testing.T) { // [C37]
 
 func TestOnlySecretariesCanReadReasonsForCorrections(t *testing.T) { // [C37]
 	w := newMeetingToCorrect(t)
-	events := w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: guest, As: attendance.Absent, Excuse: "private excuse", Reason: "private reason"})
+	events := w.mustDo(t, secretary, meeting.CorrectAttendance{
+		Sitting: 1,
+		Person:  guest,
+		As:      attendance.Absent,
+		Excuse:  "private excuse",
+		Reason:  "private reason",
+	})
 	events = append(events, w.mustDo(t, secretary, meeting.CorrectSpeaker{Item: "alpha", Note: "n1", Reason: "private reason"})...)
 	for _, e := range events {
 		if data, _ := meeting.EncodeBody(e.Body); bytes.Contains(data, []byte("private")) != (e.Stream.Kind == meeting.StreamSecretariat) {
@@ -132,7 +146,10 @@ func TestApprovedMinutesPreventCorrectionsUntilNewVersion(t *testing.T) { // [C3
 	viaServer(secretary, submitCommand(minutes, 1))
 	w.mustDo(t, secretary, correction(guest, attendance.Present))
 	viaServer(viceChair, approveCommand(minutes, 1))
-	corrections := []meeting.Command{correction(guest, attendance.Absent), meeting.CorrectSpeaker{Item: "alpha", Note: "n1", Reason: "Ghi nhầm"}}
+	corrections := []meeting.Command{
+		correction(guest, attendance.Absent),
+		meeting.CorrectSpeaker{Item: "alpha", Note: "n1", Reason: "Ghi nhầm"},
+	}
 	for _, c := range corrections {
 		wantRefusal(t, w, secretary, c, meeting.MinutesApproved)
 	}

@@ -13,9 +13,12 @@ func TestLeavingEndsSpeechAndPresenting(t *testing.T) { // [E11]
 		who  meeting.PersonID
 		goes func(w *meetingFixture)
 	}{
-		"a guest is dismissed": {invitedPerson, func(w *meetingFixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left, invitedPerson)) }},
-		"all guests are":       {invitedPerson, func(w *meetingFixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left)) }},
-		"a member leaves":      {member, func(w *meetingFixture) { w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left}) }},
+		"a guest is dismissed": {
+			invitedPerson,
+			func(w *meetingFixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left, invitedPerson)) },
+		},
+		"all guests are":  {invitedPerson, func(w *meetingFixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left)) }},
+		"a member leaves": {member, func(w *meetingFixture) { w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left}) }},
 		"a secretary notes it": {member, func(w *meetingFixture) {
 			w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Present})
 			w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Left})
@@ -68,8 +71,16 @@ func TestPresenterRolePassesWithChair(t *testing.T) {
 func TestPresenterLosesRoleAfterLosingAccess(t *testing.T) {
 	for name, change := range map[string]meeting.Command{ // the chair becomes presenter if they may see the item
 		"a guest who is invited no more": meeting.SetAudience{ID: "alpha"},
-		"closed doors":                   meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{chair, secretary}},
-		"not for the chair either":       meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{secretary, member}},
+		"closed doors": meeting.SetAudience{
+			ID:         "alpha",
+			Restricted: true,
+			Audience:   []meeting.PersonID{chair, secretary},
+		},
+		"not for the chair either": meeting.SetAudience{
+			ID:         "alpha",
+			Restricted: true,
+			Audience:   []meeting.PersonID{secretary, member},
+		},
 	} {
 		w := newOpenMeeting(t)
 		w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: invitedPerson})

@@ -40,8 +40,17 @@ func (d Document) AttachCopy(item ItemID, id DocumentID) AttachDocument {
 	}
 
 	last := d.LatestVersion()
-	return AttachDocument{Item: item, Document: id, Title: d.Title, Type: d.Kind, Handling: handling,
-		Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes}
+	return AttachDocument{
+		Item:     item,
+		Document: id,
+		Title:    d.Title,
+		Type:     d.Kind,
+		Handling: handling,
+		Hash:     last.Hash,
+		Name:     last.Name,
+		Pages:    last.Pages,
+		Bytes:    last.Bytes,
+	}
 }
 
 // LatestVersion returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can
@@ -305,7 +314,10 @@ func (d *decision) moveSubmissionBeforeAnnex(item ItemID, documents []Document, 
 	}
 	submission := firstOfKind("to trinh")
 	annex := firstOfKind("phu luc")
-	if d.state.Phase != Closed && annex >= 0 && submission > annex && (documents[submission].ID == changed || documents[annex].ID == changed) {
+	if d.state.Phase != Closed &&
+		annex >= 0 &&
+		submission > annex &&
+		(documents[submission].ID == changed || documents[annex].ID == changed) {
 		d.emit(item, DocumentMoved{documents[submission].ID, documents[annex].ID})
 	}
 }
@@ -414,10 +426,24 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 			return c, false
 		}
 		v := Version{Number: 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
-		c.Documents = append(slices.Clip(c.Documents), Document{ID: b.Document, Title: b.Title, Kind: b.Type, Versions: []Version{v}, AddedAfterClose: b.AddedAfterClose})
+		c.Documents = append(slices.Clip(c.Documents), Document{
+			ID:              b.Document,
+			Title:           b.Title,
+			Kind:            b.Type,
+			Versions:        []Version{v},
+			AddedAfterClose: b.AddedAfterClose,
+		})
 	case DocumentReplaced:
 		c, ok := c.withDocument(b.Document, func(d *Document) {
-			v := Version{Number: d.LatestVersion().Number + 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
+			v := Version{
+				Number: d.LatestVersion().Number + 1,
+				Hash:   b.Hash,
+				Name:   b.Name,
+				Pages:  b.Pages,
+				Bytes:  b.Bytes,
+				At:     e.At,
+				By:     e.By,
+			}
 			d.Versions = append(slices.Clip(d.Versions), v)
 		})
 		return c.withSecretsRegistered(b.Document, b.Secret, e), ok

@@ -59,7 +59,9 @@ func TestMoveDocumentToSamePosition(t *testing.T) {
 
 func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 	w := newOpenMeeting(t)
-	s, err := w.state.Restore(meeting.ItemStream("gamma"), []byte(`{"details":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`))
+	s, err := w.state.Restore(meeting.ItemStream("gamma"), []byte(
+		`{"details":{"title":"Gamma"},"documents":[{"id":"report","title":"x","versions":null}]}`,
+	))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +72,10 @@ func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 	for _, e := range events {
 		s = meeting.Apply(s, e)
 	}
-	s = meeting.Apply(s, meeting.Event{Stream: meeting.ItemStream("gamma"), Body: meeting.DocumentReplaced{Document: "report", Hash: fakeHash("c"), Pages: 2}})
+	s = meeting.Apply(s, meeting.Event{
+		Stream: meeting.ItemStream("gamma"),
+		Body:   meeting.DocumentReplaced{Document: "report", Hash: fakeHash("c"), Pages: 2},
+	})
 	if d, _ := s.Contents["gamma"].Document("report"); d.LatestVersion().Number != 1 {
 		t.Errorf("the first version became %d", d.LatestVersion().Number)
 	}
@@ -95,7 +100,11 @@ func TestMoveDocumentToAnotherItem(t *testing.T) {
 		t.Errorf("after moving back: %+v", w.state.Contents["alpha"].Documents)
 	}
 	w.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "annex", Handling: meeting.Handling{NoDownload: true}})
-	if got := commandPermissionOutcome(w.state, secretary, meeting.MoveDocument{Item: "alpha", Document: "annex", To: "gamma"}); got != "bad_state" {
+	if got := commandPermissionOutcome(w.state, secretary, meeting.MoveDocument{
+		Item:     "alpha",
+		Document: "annex",
+		To:       "gamma",
+	}); got != "bad_state" {
 		t.Errorf("a confidential document: %s", got)
 	}
 	w.mustDo(t, secretary, meeting.Publish{})

@@ -136,16 +136,39 @@ func (FloorCleared) Kind() string          { return "floor.cleared" }
 // floorEventBodies lists the event types for the speakers' list and questions, for the codec.
 func floorEventBodies() []Body {
 	return []Body{
-		FloorRequested{}, FloorRequestCancelled{}, FloorRequestMoved{}, FloorRequestsSorted{}, FloorGiven{}, SpeechLimited{}, SpeechEnded{}, SpeakerListClosed{}, FloorCleared{},
-		QuestionsEnabled{}, QuestionAsked{}, QuestionStateSet{}, SpeakerClockSet{},
+		FloorRequested{},
+		FloorRequestCancelled{},
+		FloorRequestMoved{},
+		FloorRequestsSorted{},
+		FloorGiven{},
+		SpeechLimited{},
+		SpeechEnded{},
+		SpeakerListClosed{},
+		FloorCleared{},
+		QuestionsEnabled{},
+		QuestionAsked{},
+		QuestionStateSet{},
+		SpeakerClockSet{},
 	}
 }
 
 // floorCommands lists the command types for the speakers' list and questions, for the codec.
 func floorCommands() []Command {
 	return []Command{
-		RequestFloor{}, CancelFloorRequest{}, MoveFloorRequest{}, SortFloorRequests{}, GiveFloor{}, LimitSpeech{}, EndSpeech{}, CloseSpeakerList{},
-		EnableQuestions{}, AskQuestion{}, WithdrawQuestion{}, CallQuestion{}, MarkQuestionAnswered{}, SetSpeakerClock{},
+		RequestFloor{},
+		CancelFloorRequest{},
+		MoveFloorRequest{},
+		SortFloorRequests{},
+		GiveFloor{},
+		LimitSpeech{},
+		EndSpeech{},
+		CloseSpeakerList{},
+		EnableQuestions{},
+		AskQuestion{},
+		WithdrawQuestion{},
+		CallQuestion{},
+		MarkQuestionAnswered{},
+		SetSpeakerClock{},
 	}
 }
 
@@ -173,8 +196,16 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 	case SpeakerListClosed:
 		c.Floor.Closed = b.On
 	case QuestionAsked:
-		c.Floor = c.Floor.AddQuestion(floor.Question{ID: b.Question, Asker: b.Asker, To: b.To, Text: b.Text, Since: e.At, AskedEarlier: b.AskedEarlier,
-			Late: b.Late, Entered: e.For == b.Asker && !b.AskedEarlier})
+		c.Floor = c.Floor.AddQuestion(floor.Question{
+			ID:           b.Question,
+			Asker:        b.Asker,
+			To:           b.To,
+			Text:         b.Text,
+			Since:        e.At,
+			AskedEarlier: b.AskedEarlier,
+			Late:         b.Late,
+			Entered:      e.For == b.Asker && !b.AskedEarlier,
+		})
 	case QuestionStateSet:
 		c.Floor = c.Floor.SetQuestionState(b.Question, b.State, e.At)
 	case FloorCleared:

@@ -125,10 +125,23 @@ func TestSpeechEndsWhenItemOrSittingStops(t *testing.T) { // [E11]
 		"removed":   {secretary, meeting.RemoveParticipant{Person: delegate}, "", []meeting.PersonID{member, invitedPerson}},
 		"gone":      {secretary, meeting.RemoveParticipant{Person: member}, delegate, []meeting.PersonID{invitedPerson}},
 		"not asked": {secretary, meeting.SetAudience{ID: "alpha"}, delegate, []meeting.PersonID{member}},
-		"secret":    {secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{member}}, "", []meeting.PersonID{member}},
-		"a screen": {secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Màn hình",
-			Roles: []meeting.Role{meeting.Projector}}}, "", []meeting.PersonID{member, invitedPerson}},
-		"renamed": {secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Tên khác"}}, delegate, []meeting.PersonID{member, invitedPerson}},
+		"secret": {
+			secretary,
+			meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{member}},
+			"",
+			[]meeting.PersonID{member},
+		},
+		"a screen": {secretary, meeting.SetParticipant{Participant: meeting.Participant{
+			Person: delegate,
+			Name:   "Màn hình",
+			Roles:  []meeting.Role{meeting.Projector},
+		}}, "", []meeting.PersonID{member, invitedPerson}},
+		"renamed": {
+			secretary,
+			meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Tên khác"}},
+			delegate,
+			[]meeting.PersonID{member, invitedPerson},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newMeetingWithSpeaker(t)
@@ -166,7 +179,9 @@ func TestClosedSpeakerListAcceptsPointsOfOrder(t *testing.T) {
 func TestFloorLimits(t *testing.T) {
 	w := newDraftMeeting(t)
 	for n := range floor.MaxRequestsToSpeak + 1 {
-		w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("p-%d", n)), Name: "Đại biểu"}})
+		w.mustDo(t, secretary, meeting.SetParticipant{
+			Participant: meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("p-%d", n)), Name: "Đại biểu"},
+		})
 	}
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, chair, meeting.OpenSitting{})
@@ -219,7 +234,13 @@ func TestTopicCanChangeWithoutLosingPlace(t *testing.T) { // [C19]
 	if got := w.state.Contents["alpha"].Floor.Requests[0]; got.Topic != "Vốn đầu tư công" || got.Kind != floor.Reply {
 		t.Errorf("request %+v", got)
 	}
-	wantRefusal(t, w, member, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint, Topic: strings.Repeat("a", floor.MaxTopic+1)}, meeting.Invalid)
+	wantRefusal(
+		t,
+		w,
+		member,
+		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint, Topic: strings.Repeat("a", floor.MaxTopic+1)},
+		meeting.Invalid,
+	)
 }
 
 // A delayed GiveFloor is refused if the person has already spoken or withdrawn their request.

@@ -20,7 +20,14 @@ func genFloorField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	case reflect.TypeFor[floor.QuestionID]():
 		v = rapid.SampledFrom([]floor.QuestionID{"", "q1", "q1", "q2", "q2", "no such"}).Draw(t, field)
 	case reflect.TypeFor[floor.QuestionState]():
-		v = rapid.SampledFrom([]floor.QuestionState{floor.Asked, floor.CalledForAnswer, floor.Answered, floor.Withdrawn, floor.Moved, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]floor.QuestionState{
+			floor.Asked,
+			floor.CalledForAnswer,
+			floor.Answered,
+			floor.Withdrawn,
+			floor.Moved,
+			"odd",
+		}).Draw(t, field)
 	}
 	return v
 }

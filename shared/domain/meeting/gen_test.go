@@ -32,7 +32,10 @@ const (
 	outsider         = meeting.PersonID("outsider")
 )
 
-var allPeople = []meeting.PersonID{secretary, secondSecretary, chair, viceChair, member, delegate, invitedPerson, guest, meetingProjector, roomProjector, outsider}
+var allPeople = []meeting.PersonID{
+	secretary, secondSecretary, chair, viceChair, member, delegate, invitedPerson, guest, meetingProjector,
+	roomProjector, outsider,
+}
 
 var itemIDs = []meeting.ItemID{"alpha", "beta", "gamma", "delta"}
 
@@ -108,14 +111,37 @@ func newDraftMeeting(t testing.TB) *meetingFixture {
 	for _, p := range participants() {
 		w.mustDo(t, secretary, meeting.SetParticipant{Participant: p})
 	}
-	w.mustDo(t, secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Alpha"},
-		Audience: []meeting.PersonID{invitedPerson}})
-	w.mustDo(t, secretary, meeting.AddItem{ID: "beta", Type: meeting.ItemDecide, Restricted: true,
-		Details: meeting.ItemDetails{Title: "Beta", Reporter: member}, Audience: []meeting.PersonID{viceChair}})
+	w.mustDo(t, secretary, meeting.AddItem{
+		ID:       "alpha",
+		Type:     meeting.ItemReport,
+		Details:  meeting.ItemDetails{Title: "Alpha"},
+		Audience: []meeting.PersonID{invitedPerson},
+	})
+	w.mustDo(t, secretary, meeting.AddItem{
+		ID:         "beta",
+		Type:       meeting.ItemDecide,
+		Restricted: true,
+		Details:    meeting.ItemDetails{Title: "Beta", Reporter: member},
+		Audience:   []meeting.PersonID{viceChair},
+	})
 	w.mustDo(t, secretary, meeting.AddItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma"}})
 	for _, item := range []meeting.ItemID{"alpha", "beta"} {
-		w.mustDo(t, secretary, meeting.AttachDocument{Item: item, Document: "report", Hash: fakeHash("a"), Name: "a.pdf", Pages: 5, Bytes: 100})
-		w.mustDo(t, secretary, meeting.AttachDocument{Item: item, Document: "annex", Hash: fakeHash("b"), Name: "b.pdf", Pages: 3, Bytes: 100})
+		w.mustDo(t, secretary, meeting.AttachDocument{
+			Item:     item,
+			Document: "report",
+			Hash:     fakeHash("a"),
+			Name:     "a.pdf",
+			Pages:    5,
+			Bytes:    100,
+		})
+		w.mustDo(t, secretary, meeting.AttachDocument{
+			Item:     item,
+			Document: "annex",
+			Hash:     fakeHash("b"),
+			Name:     "b.pdf",
+			Pages:    3,
+			Bytes:    100,
+		})
 	}
 	prepareVotes(t, w)
 	return w
@@ -253,18 +279,23 @@ func genValueOfKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Val
 	case reflect.TypeFor[meeting.DocumentID]():
 		v = rapid.SampledFrom(append([]meeting.DocumentID{""}, append(documentIDs, documentIDs...)...)).Draw(t, field)
 	case reflect.TypeFor[meeting.ItemKind]():
-		v = rapid.SampledFrom([]meeting.ItemKind{"", meeting.ItemReport, meeting.ItemDiscuss, meeting.ItemDecide, meeting.ItemVote}).Draw(t, field)
+		v = rapid.SampledFrom([]meeting.ItemKind{"", meeting.ItemReport, meeting.ItemDiscuss, meeting.ItemDecide, meeting.ItemVote}).
+			Draw(t, field)
 	case reflect.TypeFor[meeting.ItemState]():
 		v = rapid.SampledFrom([]meeting.ItemState{"", meeting.Waiting, meeting.Running, meeting.Running, meeting.Suspended,
 			meeting.Done, meeting.Postponed, meeting.Withdrawn, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.Role]():
 		v = rapid.SampledFrom([]meeting.Role{meeting.Chair, meeting.Secretary, meeting.Guest, meeting.Projector, "odd"}).Draw(t, field)
 	case reflect.TypeFor[attendance.Presence]():
-		v = rapid.SampledFrom([]attendance.Presence{"", attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone, attendance.CalledIntoRoom, attendance.CalledIntoRoom, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]attendance.Presence{
+			"", attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone,
+			attendance.CalledIntoRoom, attendance.CalledIntoRoom, "odd",
+		}).Draw(t, field)
 	case reflect.TypeFor[official.Kind]():
 		v = rapid.SampledFrom([]official.Kind{official.Minutes, official.Minutes, official.Invitation, "odd"}).Draw(t, field)
 	case reflect.TypeFor[seating.Shape]():
-		v = rapid.SampledFrom([]seating.Shape{seating.NoSeatingPlan, seating.UShape, seating.UShape, seating.Round, seating.Hall, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]seating.Shape{seating.NoSeatingPlan, seating.UShape, seating.UShape, seating.Round, seating.Hall, "odd"}).
+			Draw(t, field)
 	case reflect.TypeFor[meeting.FormOfAddress]():
 		v = rapid.SampledFrom([]meeting.FormOfAddress{"", meeting.Comrade, meeting.Deputy, "odd"}).Draw(t, field)
 	case reflect.TypeFor[time.Time]():

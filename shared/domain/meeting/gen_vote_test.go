@@ -30,7 +30,12 @@ func newVotePlan(mode poll.Mode) meeting.VotePlan {
 
 // testVotePlans returns the plans of the votes on the test item "alpha", by vote ID.
 func testVotePlans() map[meeting.VoteID]meeting.VotePlan {
-	all := map[meeting.VoteID]meeting.VotePlan{liveResultsVoteID: newVotePlan(poll.NamesShownLive), hiddenVoteID: newVotePlan(poll.NamesShownAfterResult), secretVoteID: newVotePlan(poll.Secret), advanceVoteID: newVotePlan(poll.NamesShownLive)}
+	all := map[meeting.VoteID]meeting.VotePlan{
+		liveResultsVoteID: newVotePlan(poll.NamesShownLive),
+		hiddenVoteID:      newVotePlan(poll.NamesShownAfterResult),
+		secretVoteID:      newVotePlan(poll.Secret),
+		advanceVoteID:     newVotePlan(poll.NamesShownLive),
+	}
 	p := all[hiddenVoteID]
 	p.Poll.AllowChanges = true
 	p.AutoClose = true
@@ -58,7 +63,10 @@ func ballotFor(mark int) poll.Ballot { return poll.Ballot{Marks: []int{mark}} }
 func genVoteField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	switch typ {
 	case reflect.TypeFor[meeting.VoteID]():
-		v = rapid.SampledFrom([]meeting.VoteID{"", liveResultsVoteID, liveResultsVoteID, hiddenVoteID, hiddenVoteID, secretVoteID, secretVoteID, advanceVoteID, "new", "newer"}).Draw(t, field)
+		v = rapid.SampledFrom([]meeting.VoteID{
+			"", liveResultsVoteID, liveResultsVoteID, hiddenVoteID, hiddenVoteID, secretVoteID, secretVoteID,
+			advanceVoteID, "new", "newer",
+		}).Draw(t, field)
 	case reflect.TypeFor[meeting.VoteState]():
 		v = rapid.SampledFrom([]meeting.VoteState{meeting.Prepared, meeting.AcceptingBallots, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.VotePlan]():
@@ -67,9 +75,25 @@ func genVoteField(t *rapid.T, typ reflect.Type, field string) (v any) {
 		}
 		v = genVotePlan(t)
 	case reflect.TypeFor[poll.Ballot]():
-		v = rapid.SampledFrom([]poll.Ballot{ballotFor(0), ballotFor(0), ballotFor(1), ballotFor(1), ballotFor(2), ballotFor(3), {}, {Marks: []int{0, 1}}, {Marks: []int{1}, Remark: "Lý do"}}).Draw(t, field)
+		v = rapid.SampledFrom([]poll.Ballot{
+			ballotFor(0),
+			ballotFor(0),
+			ballotFor(1),
+			ballotFor(1),
+			ballotFor(2),
+			ballotFor(3),
+			{},
+			{Marks: []int{0, 1}},
+			{Marks: []int{1}, Remark: "Lý do"},
+		}).Draw(t, field)
 	case reflect.TypeFor[poll.ManualTally]():
-		v = rapid.SampledFrom([]poll.ManualTally{newShowOfHandsTally(2, 1, 0), newShowOfHandsTally(1, 2, 0), newShowOfHandsTally(3, 0, 0), newShowOfHandsTally(9, 9, 9), {}}).Draw(t, field)
+		v = rapid.SampledFrom([]poll.ManualTally{
+			newShowOfHandsTally(2, 1, 0),
+			newShowOfHandsTally(1, 2, 0),
+			newShowOfHandsTally(3, 0, 0),
+			newShowOfHandsTally(9, 9, 9),
+			{},
+		}).Draw(t, field)
 	case reflect.TypeFor[meeting.Electors]():
 		v = rapid.SampledFrom([]meeting.Electors{"", meeting.Members, meeting.Everybody, meeting.NamedElectors, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.CloseCause]():
@@ -84,7 +108,8 @@ func genVoteField(t *rapid.T, typ reflect.Type, field string) (v any) {
 
 func genVotePlan(t *rapid.T) meeting.VotePlan {
 	p := testVotePlans()[rapid.SampledFrom([]meeting.VoteID{liveResultsVoteID, hiddenVoteID, secretVoteID, advanceVoteID}).Draw(t, "like")]
-	p.Electors = rapid.SampledFrom([]meeting.Electors{meeting.Members, meeting.Members, meeting.Everybody, meeting.NamedElectors}).Draw(t, "electors")
+	p.Electors = rapid.SampledFrom([]meeting.Electors{meeting.Members, meeting.Members, meeting.Everybody, meeting.NamedElectors}).
+		Draw(t, "electors")
 	if p.Electors == meeting.NamedElectors {
 		p.Named = []meeting.PersonID{member, delegate}
 	}

@@ -113,7 +113,8 @@ func (d *decision) guestsWhosePresenceChanges(item AgendaItem, c SetGuestPresenc
 		switch {
 		case !slices.Contains(guests, who):
 			why = newRefusal(NotFound, "person")
-		case last == c.As, c.As == attendance.CalledIntoRoom && last == attendance.Present, c.As == attendance.Left && !isCalledOrPresent(last):
+		case last == c.As, c.As == attendance.CalledIntoRoom && last == attendance.Present,
+			c.As == attendance.Left && !isCalledOrPresent(last):
 			continue
 		case c.As != attendance.Left && len(item.Guests[who]) >= attendance.MaxPresences:
 			why = newRefusal(TooMany, "people")
@@ -181,7 +182,10 @@ func (d *decision) dismissGuestsNoLongerNeeded() {
 // applyGuestPresence records guest presence, ignoring unknown people.
 func (s State) applyGuestPresence(b GuestPresenceSet, e Event) State {
 	i, ok := s.Items[b.ID]
-	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool { _, known := s.Person(who); return !known })
+	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool {
+		_, known := s.Person(who)
+		return !known
+	})
 	if !ok || len(people) == 0 {
 		return s
 	}

@@ -122,7 +122,11 @@ func TestInvalidGuestCallsAreRefused(t *testing.T) {
 		"a member called in":        {chair, callGuestsIn("alpha", member), meeting.NotFound},
 		"a guest of nothing":        {chair, callGuestsIn("alpha", guest), meeting.NotFound},
 		"on the telephone":          {chair, setGuestPresence("alpha", attendance.AttendsByPhone), meeting.Invalid},
-		"too many":                  {chair, callGuestsIn("alpha", slices.Repeat([]meeting.PersonID{invitedPerson}, meeting.MaxParticipants+1)...), meeting.TooMany},
+		"too many": {
+			chair,
+			callGuestsIn("alpha", slices.Repeat([]meeting.PersonID{invitedPerson}, meeting.MaxParticipants+1)...),
+			meeting.TooMany,
+		},
 	} {
 		if events, err := w.do(c.who, c.c); refusalCode(err) != c.want || len(events) > 0 {
 			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)

@@ -168,7 +168,14 @@ func (c Content) withSecretsRegistered(id DocumentID, position SecretPosition, e
 	doc, _ := c.Document(id)
 	for _, v := range doc.Versions {
 		if doc.Handling.Grade != "" && !slices.ContainsFunc(c.Secrets, func(r SecretRecord) bool { return r.Hash == v.Hash }) {
-			c.Secrets = append(slices.Clip(c.Secrets), SecretRecord{Title: doc.Title, Hash: v.Hash, Pages: v.Pages, At: e.At, By: e.By, SecretPosition: position})
+			c.Secrets = append(slices.Clip(c.Secrets), SecretRecord{
+				Title:          doc.Title,
+				Hash:           v.Hash,
+				Pages:          v.Pages,
+				At:             e.At,
+				By:             e.By,
+				SecretPosition: position,
+			})
 		}
 	}
 	return c

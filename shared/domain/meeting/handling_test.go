@@ -32,7 +32,15 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 	} {
 		for _, command := range []meeting.Command{
 			meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: c.rules},
-			meeting.AttachDocument{Item: "alpha", Document: "new", Hash: fakeHash("c"), Name: "c.pdf", Pages: 1, Bytes: 9, Handling: c.rules},
+			meeting.AttachDocument{
+				Item:     "alpha",
+				Document: "new",
+				Hash:     fakeHash("c"),
+				Name:     "c.pdf",
+				Pages:    1,
+				Bytes:    9,
+				Handling: c.rules,
+			},
 		} {
 			if got := refusal(command, c.outsideLAN); got != c.want {
 				t.Errorf("%+v: got %q, want %q", command, got, c.want)
@@ -40,9 +48,19 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 		}
 	}
 
-	w.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: meeting.Handling{Grade: meeting.GradeSecret}})
+	w.mustDo(t, secretary, meeting.SetDocumentHandling{
+		Item:     "alpha",
+		Document: "report",
+		Handling: meeting.Handling{Grade: meeting.GradeSecret},
+	})
 	doc, _ := w.state.Contents["alpha"].Document("report")
-	want := (meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterMeeting, Grade: meeting.GradeSecret})
+	want := (meeting.Handling{
+		Watermark:  true,
+		NoDownload: true,
+		NoOffline:  true,
+		Recall:     meeting.RecallAfterMeeting,
+		Grade:      meeting.GradeSecret,
+	})
 	if doc.Handling != want {
 		t.Errorf("a grade gives the rules %+v, want %+v", doc.Handling, want)
 	}
@@ -53,7 +71,14 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 	if got := refusal(meeting.SetDocumentHandling{Item: "alpha", Document: "report"}, false); got != meeting.GradeIsFinal {
 		t.Errorf("removing the grade: %q", got)
 	}
-	got := refusal(meeting.SetDocumentHandling{Item: "alpha", Document: "report", Handling: meeting.Handling{Grade: meeting.GradeSecret, Recall: meeting.RecallNow}}, true)
+	got := refusal(
+		meeting.SetDocumentHandling{
+			Item:     "alpha",
+			Document: "report",
+			Handling: meeting.Handling{Grade: meeting.GradeSecret, Recall: meeting.RecallNow},
+		},
+		true,
+	)
 	if got != "" {
 		t.Errorf("recalling a secret outside the LAN: %q", got)
 	}
@@ -65,13 +90,20 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 
 func TestRecallTimes(t *testing.T) { // [A24]
 	for recall, want := range map[meeting.RecallTime][3]bool{
-		"": {}, meeting.RecallAfterMeeting: {false, false, true}, meeting.RecallAfterItem: {false, true, true}, meeting.RecallNow: {true, true, true},
+		"":                         {},
+		meeting.RecallAfterMeeting: {false, false, true},
+		meeting.RecallAfterItem:    {false, true, true},
+		meeting.RecallNow:          {true, true, true},
 	} {
 		isRecalled := func(phase meeting.Phase, item meeting.ItemState) bool {
 			s := meeting.State{Phase: phase, Items: map[meeting.ItemID]meeting.AgendaItem{"i": {State: item}}}
 			return s.IsRecalled("i", meeting.Handling{Watermark: true, Recall: recall})
 		}
-		got := [3]bool{isRecalled(meeting.Adjourned, meeting.Suspended), isRecalled(meeting.Open, meeting.Done), isRecalled(meeting.Closed, meeting.Waiting)}
+		got := [3]bool{
+			isRecalled(meeting.Adjourned, meeting.Suspended),
+			isRecalled(meeting.Open, meeting.Done),
+			isRecalled(meeting.Closed, meeting.Waiting),
+		}
 		if got != want {
 			t.Errorf("%q: recalled between sittings, after the item, after the meeting = %v, want %v", recall, got, want)
 		}

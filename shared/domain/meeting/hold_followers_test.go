@@ -49,7 +49,14 @@ func TestReadAheadLimitRestrictsReadablePages(t *testing.T) {
 	if n := w.state.LastReadablePage(delegate, "gamma", "report"); n != 0 {
 		t.Errorf("another item is held at %d", n)
 	}
-	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("d"), Name: "d.pdf", Pages: 5, Bytes: 9})
+	w.mustDo(t, secretary, meeting.ReplaceDocument{
+		Item:     "alpha",
+		Document: "report",
+		Hash:     fakeHash("d"),
+		Name:     "d.pdf",
+		Pages:    5,
+		Bytes:    9,
+	})
 	w.mustDo(t, member, showPageCommand("report", 1))
 	want(1, 1) // a new version resets the limit
 	if events := w.mustDo(t, chair, meeting.HoldFollowers{Item: "alpha", On: true}); len(events) != 0 {

@@ -160,7 +160,14 @@ func TestSecondAuthorCannotReuseStrokeID(t *testing.T) {
 func TestStrokesAreKeptWhenDocumentIsReplaced(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, addStroke("alpha", "old"))
-	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("d"), Name: "d.pdf", Pages: 1, Bytes: 5})
+	w.mustDo(t, secretary, meeting.ReplaceDocument{
+		Item:     "alpha",
+		Document: "report",
+		Hash:     fakeHash("d"),
+		Name:     "d.pdf",
+		Pages:    1,
+		Bytes:    5,
+	})
 	next := addStroke("alpha", "new")
 	next.Stroke.Version = 2
 	wantRefusal(t, w, chair, next, meeting.Invalid) // version 2 has no page 2
@@ -214,7 +221,12 @@ func TestLayerEventsApplyOnlyToLayers(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, addStroke("alpha", "s"))
 	for _, kind := range meeting.EventKinds() {
-		e := meeting.Event{Stream: meeting.ItemStream("alpha"), By: chair, At: meetingStartTime, Body: newEventBodyOfKind(kind, sampleValue)}
+		e := meeting.Event{
+			Stream: meeting.ItemStream("alpha"),
+			By:     chair,
+			At:     meetingStartTime,
+			Body:   newEventBodyOfKind(kind, sampleValue),
+		}
 		if slices.Contains(layerEventKinds, kind) {
 			wantEqualStates(t, w.state, meeting.Apply(w.state, e))
 			e.Stream = meeting.MeetingStream()

@@ -196,7 +196,9 @@ func (d *decision) startItem(c SetItemState) error {
 	}
 	d.emit("", ItemStateSet{c.Item, Running})
 	content, known := d.state.Contents[c.Item]
-	if !d.state.MaySeeItem(content.Presenter, c.Item) || d.state.IsProjector(content.Presenter) || d.state.isPresenterFormerChair(content) ||
+	if !d.state.MaySeeItem(content.Presenter, c.Item) ||
+		d.state.IsProjector(content.Presenter) ||
+		d.state.isPresenterFormerChair(content) ||
 		d.state.IsAway(content.Presenter) {
 		if who := d.state.initialPresenter(c.Item); who != "" {
 			d.emit(c.Item, PresenterSet{who})

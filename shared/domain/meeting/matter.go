@@ -303,7 +303,9 @@ func (s State) IsDecidedOn(hash string) bool {
 			}
 		}
 	}
-	return slices.ContainsFunc(s.Secretariat[ConsultationItem].Answers, func(a secretariat.Answer) bool { return a.File.Hash == hash && !a.Late })
+	return slices.ContainsFunc(s.Secretariat[ConsultationItem].Answers, func(a secretariat.Answer) bool {
+		return a.File.Hash == hash && !a.Late
+	})
 }
 
 // checkFileCanBeAdopted refuses any vote about an erased file, and a second adoption of a file that is attached more than once.

@@ -23,8 +23,13 @@ type matterLedger struct {
 }
 
 func newMatterLedger(reached map[string]bool) *matterLedger {
-	return &matterLedger{plans: map[meeting.VoteID]meeting.VotePlan{}, file: fakeHash("b"),
-		results: map[meeting.VoteID]poll.Result{}, files: map[meeting.VoteID]string{}, reached: reached}
+	return &matterLedger{
+		plans:   map[meeting.VoteID]meeting.VotePlan{},
+		file:    fakeHash("b"),
+		results: map[meeting.VoteID]poll.Result{},
+		files:   map[meeting.VoteID]string{},
+		reached: reached,
+	}
 }
 
 func (l *matterLedger) record(t rapid.TB, e meeting.Event) {
@@ -165,7 +170,13 @@ func TestSeatsAndTextsAreDecidedOnce(t *testing.T) {
 	for seed := range 30 { // fixed seeds, so that the coverage does not depend on luck
 		rapid.Custom(play).Example(seed)
 	}
-	for _, name := range []string{"vote.annulled", "vote.corrected", "winners in two rounds", "amended and adopted", "replaced after the adoption"} {
+	for _, name := range []string{
+		"vote.annulled",
+		"vote.corrected",
+		"winners in two rounds",
+		"amended and adopted",
+		"replaced after the adoption",
+	} {
 		if !reached[name] {
 			t.Errorf("the generator never reached the case %q", name)
 		}

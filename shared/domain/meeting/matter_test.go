@@ -84,7 +84,10 @@ func (s matterScript) refuse(code meeting.Code, commands ...meeting.Command) {
 
 func (s matterScript) hold(id meeting.VoteID, counts ...int) meeting.Matter {
 	s.t.Helper()
-	s.accept(meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: threeBallots(counts...)}, meeting.AnnounceVote{Item: "alpha", Vote: id})
+	s.accept(
+		meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: threeBallots(counts...)},
+		meeting.AnnounceVote{Item: "alpha", Vote: id},
+	)
 	return s.state.Contents["alpha"].MatterOf(s.voteByID(id))
 }
 
@@ -156,7 +159,11 @@ func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 	s.accept(meeting.RetitleDocument{Item: "alpha", Document: "annex", Title: "Dự thảo nghị quyết"})
 	open := meeting.OpenVote{Item: "alpha", Vote: "adopt"}
 	remove := meeting.RemoveDocument{Item: "alpha", Document: "annex"}
-	s.accept(prepareOnAlpha("adopt", adoption), prepareOnAlpha("amend", draftPlan(meeting.Amendment)), prepareOnAlpha("late", draftPlan(meeting.Amendment)))
+	s.accept(
+		prepareOnAlpha("adopt", adoption),
+		prepareOnAlpha("amend", draftPlan(meeting.Amendment)),
+		prepareOnAlpha("late", draftPlan(meeting.Amendment)),
+	)
 	s.refuse(meeting.DocumentInVote, remove)
 	s.accept(meeting.EnterManualTally{Item: "alpha", Vote: "amend", Tally: threeBallots(3, 0, 0)})
 	s.refuse(meeting.VoteUnfinished, open, replaceAnnex("c"), meeting.RetitleDocument{Item: "alpha", Document: "annex", Title: "Khác"})
@@ -220,7 +227,10 @@ func TestResolutionMayBearTheDayOfItsVote(t *testing.T) {
 }
 
 func TestRoomSeesTheVersionThatItVotesOn(t *testing.T) {
-	for _, begin := range []meeting.Command{meeting.PoseVote{Item: "alpha", Vote: "adopt"}, meeting.OpenVote{Item: "alpha", Vote: "adopt"}} {
+	for _, begin := range []meeting.Command{
+		meeting.PoseVote{Item: "alpha", Vote: "adopt"},
+		meeting.OpenVote{Item: "alpha", Vote: "adopt"},
+	} {
 		s := newMatterScript(t)
 		s.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: chair})
 		s.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Version: 1, Page: 1}})
@@ -258,7 +268,11 @@ func TestInvalidPaperBallotsHaveNoMarks(t *testing.T) { // [Q12]
 	p := electionPlan(1, "AB")
 	p.Poll.Rule.Base = poll.OfBallotsCast
 	count := func(invalid int, counts ...int) meeting.Command {
-		return meeting.EnterManualTally{Item: "alpha", Vote: "v", Tally: poll.ManualTally{Counts: counts, Cast: 3, Invalid: invalid, Chairman: -1}}
+		return meeting.EnterManualTally{
+			Item:  "alpha",
+			Vote:  "v",
+			Tally: poll.ManualTally{Counts: counts, Cast: 3, Invalid: invalid, Chairman: -1},
+		}
 	}
 	s.accept(prepareOnAlpha("v", p))
 	s.refuse(meeting.Invalid, count(1, 2, 1), count(-1, 2, 1), count(4, 0, 0))
@@ -271,7 +285,11 @@ func TestInvalidPaperBallotsHaveNoMarks(t *testing.T) { // [Q12]
 func TestBallotsIssuedLieBetweenThoseCastAndThePeoplePresent(t *testing.T) { // [Q12]
 	s := newMatterScript(t)
 	enter := func(issued int) meeting.Command {
-		return meeting.EnterManualTally{Item: "alpha", Vote: "v", Tally: poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Issued: issued, Chairman: -1}}
+		return meeting.EnterManualTally{
+			Item:  "alpha",
+			Vote:  "v",
+			Tally: poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Issued: issued, Chairman: -1},
+		}
 	}
 	s.accept(prepareOnAlpha("v", electionPlan(1, "AB")))
 	s.refuse(meeting.Invalid, enter(1), enter(99), enter(-1))

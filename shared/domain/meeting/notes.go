@@ -65,15 +65,44 @@ func (NoteRemoved) Kind() string { return "note.removed" }
 // secretariatEventBodies returns a zero value of each event type used for the secretaries' work, so that the codec can
 // register the types.
 func secretariatEventBodies() []Body {
-	return []Body{ScriptSet{}, NoteTaken{}, NoteEdited{}, NoteRemoved{}, SpeakerCorrected{}, AttendanceCorrected{}, AttendanceCorrectionExplained{},
-		ServiceRequested{}, ServiceStateSet{}, AnnouncementMade{}, SubmissionRequested{}, SubmitterReminded{}, Submitted{}, SubmissionResolved{}}
+	return []Body{
+		ScriptSet{},
+		NoteTaken{},
+		NoteEdited{},
+		NoteRemoved{},
+		SpeakerCorrected{},
+		AttendanceCorrected{},
+		AttendanceCorrectionExplained{},
+		ServiceRequested{},
+		ServiceStateSet{},
+		AnnouncementMade{},
+		SubmissionRequested{},
+		SubmitterReminded{},
+		Submitted{},
+		SubmissionResolved{},
+	}
 }
 
 // secretariatCommands returns a zero value of each command type used for the secretaries' work, so that the codec can
 // register the types.
 func secretariatCommands() []Command {
-	return []Command{SetScript{}, TakeNote{}, EditNote{}, RemoveNote{}, CorrectSpeaker{}, CorrectAttendance{}, RequestService{}, SetServiceState{}, Announce{},
-		RequestSubmission{}, RemindSubmitter{}, Submit{}, WithdrawSubmission{}, AcceptSubmission{}, ReturnSubmission{}}
+	return []Command{
+		SetScript{},
+		TakeNote{},
+		EditNote{},
+		RemoveNote{},
+		CorrectSpeaker{},
+		CorrectAttendance{},
+		RequestService{},
+		SetServiceState{},
+		Announce{},
+		RequestSubmission{},
+		RemindSubmitter{},
+		Submit{},
+		WithdrawSubmission{},
+		AcceptSubmission{},
+		ReturnSubmission{},
+	}
 }
 
 // mayReadSecretariat reports whether the person may read a secretariat stream. A secretary may read that of an item that
@@ -93,9 +122,22 @@ func (s State) applySecretariatEvent(e Event) State {
 	case NoteRemoved:
 		d = d.RemoveNote(b.Note)
 	case SpeakerCorrected:
-		d = d.AddCorrection(secretariat.Correction{Note: b.Note, Person: b.Speaker, Reason: b.Reason, By: e.By, At: e.At})
+		d = d.AddCorrection(secretariat.Correction{
+			Note:   b.Note,
+			Person: b.Speaker,
+			Reason: b.Reason,
+			By:     e.By,
+			At:     e.At,
+		})
 	case AttendanceCorrectionExplained:
-		d = d.AddCorrection(secretariat.Correction{Sitting: b.Sitting, Person: b.Person, Excuse: b.Excuse, Reason: b.Reason, By: e.By, At: e.At})
+		d = d.AddCorrection(secretariat.Correction{
+			Sitting: b.Sitting,
+			Person:  b.Person,
+			Excuse:  b.Excuse,
+			Reason:  b.Reason,
+			By:      e.By,
+			At:      e.At,
+		})
 	case ServiceRequested, ServiceStateSet:
 		if e.Item != "" {
 			return s
@@ -172,7 +214,13 @@ func (d *decision) takeNote(c TakeNote) error {
 		return newRefusal(IDAlreadyUsed, "note")
 	}
 	taken := NoteTaken{c.Note, at, d.state.speakerOfNewNote(c.Item, c.Note, at), body}
-	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasSpaceForNote(secretariat.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.actor.Person, Text: body}) {
+	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasSpaceForNote(secretariat.Note{
+		ID:      c.Note,
+		At:      at,
+		Speaker: taken.Speaker,
+		By:      d.actor.Person,
+		Text:    body,
+	}) {
 		return newRefusal(TooMany, "notes")
 	}
 	d.emitTo(SecretariatStream(c.Item), taken)

@@ -78,7 +78,11 @@ func TestConcurrentNotes(t *testing.T) { // [C30]
 	before, _ := w.state.Secretariat["alpha"].Note("a")
 	w.mustDo(t, secondSecretary, meeting.EditNote{Item: "alpha", Note: "a", Text: "Mốt"})
 	after, _ := w.state.Secretariat["alpha"].Note("a")
-	if after.Text != "Mốt" || after.By != secretary || after.EditedBy != secondSecretary || !after.At.Equal(before.At) || after.Speaker != before.Speaker {
+	if after.Text != "Mốt" ||
+		after.By != secretary ||
+		after.EditedBy != secondSecretary ||
+		!after.At.Equal(before.At) ||
+		after.Speaker != before.Speaker {
 		t.Errorf("corrected: %+v", after)
 	}
 	w.mustDo(t, secretary, meeting.RemoveNote{Item: "alpha", Note: "b"})
@@ -126,11 +130,28 @@ func genSecretariatField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	case reflect.TypeFor[secretariat.SubmissionID]():
 		v = rapid.SampledFrom([]secretariat.SubmissionID{"", "p1", "p1", "p2", "p3"}).Draw(t, field)
 	case reflect.TypeFor[secretariat.SubmissionState]():
-		v = rapid.SampledFrom([]secretariat.SubmissionState{secretariat.Submitted, secretariat.Accepted, secretariat.Returned, secretariat.Retracted, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]secretariat.SubmissionState{
+			secretariat.Submitted,
+			secretariat.Accepted,
+			secretariat.Returned,
+			secretariat.Retracted,
+			"odd",
+		}).Draw(t, field)
 	case reflect.TypeFor[secretariat.ServiceKind]():
-		v = rapid.SampledFrom([]secretariat.ServiceKind{secretariat.ServiceKindWater, secretariat.ServiceKindPen, secretariat.ServiceKindQuestion, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]secretariat.ServiceKind{
+			secretariat.ServiceKindWater,
+			secretariat.ServiceKindPen,
+			secretariat.ServiceKindQuestion,
+			"odd",
+		}).Draw(t, field)
 	case reflect.TypeFor[secretariat.ServiceState]():
-		v = rapid.SampledFrom([]secretariat.ServiceState{secretariat.ServiceRequestNew, secretariat.ServiceRequestSeen, secretariat.ServiceRequestDone, secretariat.ServiceRequestWithdrawn, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]secretariat.ServiceState{
+			secretariat.ServiceRequestNew,
+			secretariat.ServiceRequestSeen,
+			secretariat.ServiceRequestDone,
+			secretariat.ServiceRequestWithdrawn,
+			"odd",
+		}).Draw(t, field)
 	}
 	return v
 }

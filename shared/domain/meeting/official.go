@@ -27,8 +27,13 @@ func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
 	switch outsider := (official.Viewer{Person: who}); {
 	case s.IsProjector(who), !slices.Contains(official.AllKinds(), ref.Type), ref.Item != "" && !s.MaySeeItem(who, ref.Item):
 	case takesPart && s.MaySeeMeeting(who):
-		return official.Viewer{Person: who, IsSecretary: p.HasRole(Secretary), IsChair: p.HasRole(Chair), IsMember: !p.IsGuest(),
-			IsReader: !p.IsGuest() || ref.Type == official.Invitation}
+		return official.Viewer{
+			Person:      who,
+			IsSecretary: p.HasRole(Secretary),
+			IsChair:     p.HasRole(Chair),
+			IsMember:    !p.IsGuest(),
+			IsReader:    !p.IsGuest() || ref.Type == official.Invitation,
+		}
 	case slices.ContainsFunc(s.OfficialDocument(ref).Versions, outsider.MayRead):
 		return outsider
 	}
@@ -182,8 +187,13 @@ type officialCommand interface {
 
 func (d *decision) decideOfficialCommand(c officialCommand) error {
 	ref, number := c.officialTarget()
-	o := officialDecision{decision: d, ref: ref, target: official.Target{Type: ref.Type, Key: ref.Key, Version: number},
-		viewer: d.state.OfficialViewer(d.actor.Person, ref), document: d.state.OfficialDocument(ref)}
+	o := officialDecision{
+		decision: d,
+		ref:      ref,
+		target:   official.Target{Type: ref.Type, Key: ref.Key, Version: number},
+		viewer:   d.state.OfficialViewer(d.actor.Person, ref),
+		document: d.state.OfficialDocument(ref),
+	}
 	o.version, _ = o.document.Version(number)
 	switch {
 	case !d.state.MaySeeMeeting(d.actor.Person) && o.viewer.Person == "":

@@ -151,7 +151,9 @@ func (c AttachOfficialScan) decide(o officialDecision) error {
 // hasOfficialFile reports whether any version of any of the meeting's documents has the file.
 func (s State) hasOfficialFile(file official.File) bool {
 	return slices.ContainsFunc(s.RecordedOfficialRefs(), func(ref OfficialRef) bool {
-		return slices.ContainsFunc(s.OfficialDocument(ref).Versions, func(v official.Version) bool { return slices.Contains(v.Files(), file) })
+		return slices.ContainsFunc(s.OfficialDocument(ref).Versions, func(v official.Version) bool {
+			return slices.Contains(v.Files(), file)
+		})
 	})
 }
 
@@ -196,7 +198,8 @@ func (c NumberOfficial) decide(o officialDecision) error {
 		return newRefusal(BadState, "sealed")
 	case c.Number.Day().IsZero() || !isPlausibleTime(c.Number.Day()):
 		return newRefusal(Invalid, "date")
-	case !o.actor.IsClockInDoubt && (c.Number.Date < dateOf(o.state.EarliestOfficialDate(o.ref, o.version)) || c.Number.Date > dateOf(o.now)):
+	case !o.actor.IsClockInDoubt &&
+		(c.Number.Date < dateOf(o.state.EarliestOfficialDate(o.ref, o.version)) || c.Number.Date > dateOf(o.now)):
 		return newRefusal(Invalid, "date")
 	}
 	o.record(official.VersionNumbered{Target: o.target, Number: c.Number})
@@ -237,6 +240,9 @@ func (c ExtendOfficial) decide(o officialDecision) error {
 	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
 		return err
 	}
-	o.record(official.VersionExtended{Target: o.target, Extension: official.Extension{File: c.File, Timestamp: c.Timestamp.UTC(), Complete: c.Complete}})
+	o.record(official.VersionExtended{
+		Target:    o.target,
+		Extension: official.Extension{File: c.File, Timestamp: c.Timestamp.UTC(), Complete: c.Complete},
+	})
 	return nil
 }

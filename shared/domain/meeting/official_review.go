@@ -138,8 +138,15 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 		return err
 	}
 	if o.version.State != official.Submitted || !unchanged {
-		o.record(official.VersionSubmitted{Target: o.target, File: c.File, TextDigest: c.TextDigest, Issuing: issuing, Source: c.Source,
-			Anchors: c.Anchors, Signers: c.Signers})
+		o.record(official.VersionSubmitted{
+			Target:     o.target,
+			File:       c.File,
+			TextDigest: c.TextDigest,
+			Issuing:    issuing,
+			Source:     c.Source,
+			Anchors:    c.Anchors,
+			Signers:    c.Signers,
+		})
 	}
 	if c.Until.IsZero() {
 		return nil
@@ -189,7 +196,10 @@ func (c CommentOnOfficial) decide(o officialDecision) error {
 }
 
 func (o officialDecision) addRemark(r official.RemarkAdded, maxSize int) error {
-	all := append(slices.Clip(o.state.Secretariat[o.ref.Item].Remarks), official.Remark{RemarkAdded: r, Action: official.Action{By: o.actor.Person, At: o.now}})
+	all := append(slices.Clip(o.state.Secretariat[o.ref.Item].Remarks), official.Remark{
+		RemarkAdded: r,
+		Action:      official.Action{By: o.actor.Person, At: o.now},
+	})
 	all = slices.DeleteFunc(all, func(r official.Remark) bool { return r.Purpose == official.ReturnMarks }) // see addMarks
 	if encoded, err := json.Marshal(all); err != nil || len(encoded) > maxSize {
 		return newRefusal(TooMany, "remarks")

@@ -20,8 +20,10 @@ var (
 	minutesRef           = meeting.OfficialRef{Type: official.Minutes}
 	noticeRef            = meeting.OfficialRef{Type: official.Notice}
 	restrictedMinutesRef = meeting.OfficialRef{Type: official.Minutes, Item: "beta"}
-	issuingRoster        = roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{}))}
-	commentDeadline      = meetingStartTime.Add(48 * time.Hour)
+	issuingRoster        = roster.State{
+		Org: org.Apply(org.State{}, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{})),
+	}
+	commentDeadline = meetingStartTime.Add(48 * time.Hour)
 )
 
 func fakeFile(c string, size int64) official.File {
@@ -51,8 +53,14 @@ func submitCommand(ref meeting.OfficialRef, version int) meeting.SubmitOfficial 
 	if ref.Item != "" {
 		signers.Chair.Person = viceChair
 	}
-	return meeting.SubmitOfficial{OfficialRef: ref, Version: version, File: fakeFile("1", 100), TextDigest: fakeHash("d"),
-		Signers: signers, Issuing: org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BB-UBND"}}
+	return meeting.SubmitOfficial{
+		OfficialRef: ref,
+		Version:     version,
+		File:        fakeFile("1", 100),
+		TextDigest:  fakeHash("d"),
+		Signers:     signers,
+		Issuing:     org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BB-UBND"},
+	}
 }
 
 func approveCommand(ref meeting.OfficialRef, version int) meeting.ApproveOfficial {
@@ -92,7 +100,14 @@ func (w *meetingFixture) officialCommandFor(who meeting.PersonID, ref meeting.Of
 	number := max(v.Version, 1)
 	file := official.File{Hash: fmt.Sprintf("%064x", len(w.events)), Pages: 2, Bytes: latest.Bytes + 1}
 	sign := func(role official.SignerRole) meeting.Command {
-		return meeting.SignOfficial{OfficialRef: ref, Version: number, PreviousHash: latest.Hash, File: file, Number: v.Number, Signatures: []official.Signature{{Role: role, Name: string(who)}}}
+		return meeting.SignOfficial{
+			OfficialRef:  ref,
+			Version:      number,
+			PreviousHash: latest.Hash,
+			File:         file,
+			Number:       v.Number,
+			Signatures:   []official.Signature{{Role: role, Name: string(who)}},
+		}
 	}
 	switch step {
 	case official.StepSubmit:
@@ -110,7 +125,11 @@ func (w *meetingFixture) officialCommandFor(who meeting.PersonID, ref meeting.Of
 	case official.StepSeal:
 		return sign(official.Seal)
 	case official.StepNumber:
-		return meeting.NumberOfficial{OfficialRef: ref, Version: number, Number: official.Number{Serial: len(w.events), Date: w.now.Format(time.DateOnly)}}
+		return meeting.NumberOfficial{
+			OfficialRef: ref,
+			Version:     number,
+			Number:      official.Number{Serial: len(w.events), Date: w.now.Format(time.DateOnly)},
+		}
 	case official.StepScan:
 		return meeting.AttachOfficialScan{OfficialRef: ref, Version: number, File: file}
 	case official.StepIssue:
@@ -158,7 +177,11 @@ func TestNumberedRequestRemainsANextStepAfterItsConsultation(t *testing.T) { // 
 		w.state = c.State
 		w.now = c.now
 		var got []official.Step
-		for step := w.state.NextOfficialStep(secretary, ref, w.now); step.NeedsAction(); step = w.state.NextOfficialStep(secretary, ref, w.now) {
+		for step := w.state.NextOfficialStep(
+			secretary,
+			ref,
+			w.now,
+		); step.NeedsAction(); step = w.state.NextOfficialStep(secretary, ref, w.now) {
 			w.mustDoTrusted(t, secretary, w.officialCommandFor(secretary, ref, step))
 			got = append(got, step)
 		}
@@ -177,14 +200,19 @@ func TestNextStepsOfDigitallySignedMinutes(t *testing.T) { // [O4] [O7]
 // Random people take random steps, and repeat old ones as a bad network would. Whatever happens, the invariants hold,
 // and following the next steps ends with an issued document.
 func TestOfficialDocumentsUnderRandomSteps(t *testing.T) { // [O1] [O7] [O9] [O10]
-	steps := []official.Step{"submit", "approve", "sign", "seal", "number", "scan", "issue", "comment", "return", "correct", "request comments"}
+	steps := []official.Step{
+		"submit", "approve", "sign", "seal", "number", "scan", "issue", "comment", "return", "correct",
+		"request comments",
+	}
 	start := newClosedMeeting(t)
 	rapid.Check(t, func(rt *rapid.T) {
 		w := &meetingFixture{state: start.state, events: slices.Clone(start.events), now: start.now}
-		ref := rapid.SampledFrom([]meeting.OfficialRef{minutesRef, noticeRef, restrictedMinutesRef, {Type: official.AttendanceList}}).Draw(rt, "document")
+		ref := rapid.SampledFrom([]meeting.OfficialRef{minutesRef, noticeRef, restrictedMinutesRef, {Type: official.AttendanceList}}).
+			Draw(rt, "document")
 		var sent []meeting.Command
 		for range rapid.IntRange(0, 120).Draw(rt, "steps") {
-			who := rapid.SampledFrom(append([]meeting.PersonID{secretary, viceChair, secretary, viceChair, secretary}, allPeople...)).Draw(rt, "actor")
+			who := rapid.SampledFrom(append([]meeting.PersonID{secretary, viceChair, secretary, viceChair, secretary}, allPeople...)).
+				Draw(rt, "actor")
 			step := w.state.NextOfficialStep(who, ref, w.now)
 			if !step.NeedsAction() || rapid.Bool().Draw(rt, "ignores the next step") {
 				step = rapid.SampledFrom(steps).Draw(rt, "step")
@@ -202,7 +230,9 @@ func TestOfficialDocumentsUnderRandomSteps(t *testing.T) { // [O1] [O7] [O9] [O1
 			}
 			for _, e := range events {
 				_, isRemark := e.Body.(official.RemarkAdded)
-				if e.Item != ref.Item || (e.Stream.Kind == meeting.StreamSecretariat) != isRemark || !w.state.OfficialViewer(who, ref).IsMember {
+				if e.Item != ref.Item ||
+					(e.Stream.Kind == meeting.StreamSecretariat) != isRemark ||
+					!w.state.OfficialViewer(who, ref).IsMember {
 					rt.Fatalf("%s by %s: wrong stream or actor: %+v", c.Kind(), who, e)
 				}
 			}
@@ -234,7 +264,9 @@ func brokenOfficialInvariant(s meeting.State, ref meeting.OfficialRef, before of
 	for _, who := range allPeople {
 		for _, v := range s.ReadableOfficialVersions(who) {
 			prepares := s.People[who].HasRole(meeting.Secretary) || s.People[who].HasRole(meeting.Chair)
-			if !s.MaySeeItem(who, cmp.Or(ref.Item, "gamma")) || s.IsProjector(who) || !prepares && !v.WasIssued() && v.CommentsUntil.IsZero() {
+			if !s.MaySeeItem(who, cmp.Or(ref.Item, "gamma")) ||
+				s.IsProjector(who) ||
+				!prepares && !v.WasIssued() && v.CommentsUntil.IsZero() {
 				return string(who) + " may read it"
 			}
 		}
@@ -300,7 +332,11 @@ func TestOfficialStepsAreRefused(t *testing.T) { // [O2] [O3] [O5] [O6] [O7]
 	w.now = commentDeadline
 	want(meeting.BadState, member, step(member, official.StepComment))
 	w.mustDoTrusted(t, chair, approveCommand(minutesRef, 1))
-	want(meeting.Invalid, secretary, meeting.NumberOfficial{OfficialRef: minutesRef, Version: 1, Number: official.Number{Serial: 1, Date: "2026-11-25"}})
+	want(meeting.Invalid, secretary, meeting.NumberOfficial{
+		OfficialRef: minutesRef,
+		Version:     1,
+		Number:      official.Number{Serial: 1, Date: "2026-11-25"},
+	})
 	want(meeting.NotAllowed, chair, step(secretary, official.StepSign))
 	stale := step(chair, official.StepSign).(meeting.SignOfficial)
 	stale.File.Hash = fakeHash("e")

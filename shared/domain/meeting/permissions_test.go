@@ -70,7 +70,16 @@ func sampleCommands() []meeting.Command {
 		meeting.AssignSeat{Person: invitedPerson},
 		meeting.SetGuestPresence{Item: "alpha", As: attendance.Left},
 		meeting.SetGuestPresence{Item: "alpha", People: []meeting.PersonID{invitedPerson}, As: attendance.Present},
-	}, slices.Concat(sampleConsultationCommands(), sampleFloorCommands(), sampleConclusionCommands(), sampleOfficialCommands(), sampleNoteCommands(), sampleSubmissionCommands(), sampleServiceCommands(), sampleVoteCommands(liveResultsVoteID))...)
+	}, slices.Concat(
+		sampleConsultationCommands(),
+		sampleFloorCommands(),
+		sampleConclusionCommands(),
+		sampleOfficialCommands(),
+		sampleNoteCommands(),
+		sampleSubmissionCommands(),
+		sampleServiceCommands(),
+		sampleVoteCommands(liveResultsVoteID),
+	)...)
 }
 
 // sampleRestrictedItemCommands returns the item commands, applied to the restricted item.

@@ -27,7 +27,11 @@ func TestReporterPresentsWhenItemStarts(t *testing.T) { // [C13]
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newMeetingBeforeRollCall(t)
-			w.mustDo(t, secretary, meeting.ChangeItem{ID: "gamma", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Gamma", Reporter: c.reporter}})
+			w.mustDo(t, secretary, meeting.ChangeItem{
+				ID:      "gamma",
+				Type:    meeting.ItemReport,
+				Details: meeting.ItemDetails{Title: "Gamma", Reporter: c.reporter},
+			})
 			for _, command := range c.before {
 				w.mustDo(t, secretary, command)
 			}
@@ -56,7 +60,14 @@ func TestStartingAnItemShowsItsFirstPage(t *testing.T) {
 
 func TestReplacedDocumentStaysOnTheScreen(t *testing.T) {
 	w := newMeetingBeforeRollCall(t)
-	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("c"), Name: "c.pdf", Pages: 1, Bytes: 9})
+	w.mustDo(t, secretary, meeting.ReplaceDocument{
+		Item:     "alpha",
+		Document: "report",
+		Hash:     fakeHash("c"),
+		Name:     "c.pdf",
+		Pages:    1,
+		Bytes:    9,
+	})
 	if got := w.state.Contents["alpha"].Shown; got.Version != 1 {
 		t.Errorf("version %d is shown", got.Version)
 	}

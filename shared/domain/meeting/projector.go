@@ -52,7 +52,10 @@ func (SetProjectorView) Kind() string { return "projector.set_view" }
 func (ProjectorViewSet) Kind() string { return "projector.view_set" }
 
 func (d *decision) setProjectorView(c SetProjectorView) error {
-	if !slices.Contains([]ProjectorView{ProjectorAuto, ProjectorAgenda, ProjectorPage, ProjectorSeats, ProjectorTitle, ProjectorConclusion}, c.Show) {
+	if !slices.Contains(
+		[]ProjectorView{ProjectorAuto, ProjectorAgenda, ProjectorPage, ProjectorSeats, ProjectorTitle, ProjectorConclusion},
+		c.Show,
+	) {
 		return newRefusal(Invalid, "show")
 	}
 	if c.Show == ProjectorSeats && d.state.Seating.Shape == seating.NoSeatingPlan {

@@ -123,7 +123,9 @@ func TestAdvanceVoteKeepsProjectorView(t *testing.T) {
 // When a participant is changed into a projector, they lose the presenter role. This applies to the running item and to
 // an item that resumes later.
 func TestPresenterLosesRoleAfterBecomingProjector(t *testing.T) { // [A1a]
-	becomes := meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}}
+	becomes := meeting.SetParticipant{
+		Participant: meeting.Participant{Person: delegate, Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}},
+	}
 	for name, before := range map[string]func(w *meetingFixture){
 		"running": func(*meetingFixture) {},
 		"later": func(w *meetingFixture) {

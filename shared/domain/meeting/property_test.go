@@ -40,7 +40,11 @@ func stateFingerprint(t rapid.TB, s meeting.State) string {
 }
 
 // runRandomCommands runs random commands by random actors and calls afterEach after each command.
-func runRandomCommands(t *rapid.T, tb testing.TB, afterEach func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *meetingFixture {
+func runRandomCommands(
+	t *rapid.T,
+	tb testing.TB,
+	afterEach func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error),
+) *meetingFixture {
 	w := genMeeting(t, tb)
 	for range rapid.IntRange(1, 60).Draw(t, "commands") {
 		who := genActor(t, w.state)
@@ -97,7 +101,12 @@ func TestStreamsApplyIndependently(t *testing.T) {
 			streams = append(streams, meeting.InboxStream(who))
 		}
 		for _, id := range itemIDs {
-			streams = append(streams, meeting.ItemStream(id), meeting.SealedStream(id), meeting.SecretariatStream(id), meeting.ScriptStream(id))
+			streams = append(streams,
+				meeting.ItemStream(id),
+				meeting.SealedStream(id),
+				meeting.SecretariatStream(id),
+				meeting.ScriptStream(id),
+			)
 		}
 		for _, stream := range streams {
 			if want, got := snapshotOf(rt, w.state, stream), snapshotOf(rt, alone[stream], stream); want != got {
@@ -175,12 +184,19 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 	})
 }
 
-var refusalCodes = []meeting.Code{meeting.NotAllowed, meeting.NotFound, meeting.BadState, meeting.Invalid, meeting.TooMany,
-	meeting.IDAlreadyUsed, meeting.ChangedSinceRead, meeting.SpeakerListIsClosed, meeting.NeedsReason, meeting.NoChair, meeting.InUse,
-	meeting.MinutesApproved, meeting.OutsideSitting, meeting.PersonPresided, meeting.PersonVoted, meeting.PersonSpoke, meeting.PersonTookNotes, meeting.SpeakerWasAbsent, meeting.UnknownKind,
-	meeting.VoteIsOpen, meeting.NotPresent, meeting.ArrivedTooLate, meeting.SeatTaken, meeting.Recused, meeting.MarkedAway,
-	meeting.RollDiffersFromBody, meeting.RuleOfOtherBody, meeting.TellerIneligible, meeting.MatterSettled, meeting.VoteUnfinished,
-	meeting.LaterVoteExists, meeting.RoundDiffers, meeting.NeedsAmendedText, meeting.DocumentInVote, meeting.DuplicateCandidate}
+var refusalCodes = []meeting.Code{
+	meeting.NotAllowed, meeting.NotFound, meeting.BadState, meeting.Invalid, meeting.TooMany,
+	meeting.IDAlreadyUsed, meeting.ChangedSinceRead, meeting.SpeakerListIsClosed, meeting.NeedsReason, meeting.NoChair,
+	meeting.InUse,
+	meeting.MinutesApproved, meeting.OutsideSitting, meeting.PersonPresided, meeting.PersonVoted, meeting.PersonSpoke,
+	meeting.PersonTookNotes, meeting.SpeakerWasAbsent, meeting.UnknownKind,
+	meeting.VoteIsOpen, meeting.NotPresent, meeting.ArrivedTooLate, meeting.SeatTaken, meeting.Recused,
+	meeting.MarkedAway,
+	meeting.RollDiffersFromBody, meeting.RuleOfOtherBody, meeting.TellerIneligible, meeting.MatterSettled,
+	meeting.VoteUnfinished,
+	meeting.LaterVoteExists, meeting.RoundDiffers, meeting.NeedsAmendedText, meeting.DocumentInVote,
+	meeting.DuplicateCandidate,
+}
 
 func TestRefusedCommandsChangeNothing(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
@@ -217,18 +233,22 @@ var nonIdempotentCommandKinds = []string{meeting.RecallFollowers{}.Kind(), meeti
 
 func TestCommandsAreIdempotent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		runRandomCommands(rt, t, func(w *meetingFixture, _ meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error) {
-			if err != nil || slices.Contains(nonIdempotentCommandKinds, c.Kind()) {
-				return
-			}
-			again, err := meeting.Decide(w.state, actor(who), c, w.now)
-			if err != nil && len(events) > 0 && slices.Contains(selfRevokingCommandKinds, c.Kind()) {
-				return
-			}
-			if err != nil || len(again) > 0 {
-				rt.Fatalf("%s by %s, repeated: %d events, error %v", c.Kind(), who, len(again), err)
-			}
-		})
+		runRandomCommands(
+			rt,
+			t,
+			func(w *meetingFixture, _ meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error) {
+				if err != nil || slices.Contains(nonIdempotentCommandKinds, c.Kind()) {
+					return
+				}
+				again, err := meeting.Decide(w.state, actor(who), c, w.now)
+				if err != nil && len(events) > 0 && slices.Contains(selfRevokingCommandKinds, c.Kind()) {
+					return
+				}
+				if err != nil || len(again) > 0 {
+					rt.Fatalf("%s by %s, repeated: %d events, error %v", c.Kind(), who, len(again), err)
+				}
+			},
+		)
 	})
 }
 
@@ -271,11 +291,15 @@ func TestApplySkipsUnknownEvents(t *testing.T) {
 
 func TestInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		runRandomCommands(rt, t, func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
-			if what := firstBrokenInvariant(before, w.state); what != "" {
-				rt.Fatalf("after %s by %s: %s\n%s", c.Kind(), who, what, stateFingerprint(rt, w.state))
-			}
-		})
+		runRandomCommands(
+			rt,
+			t,
+			func(w *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
+				if what := firstBrokenInvariant(before, w.state); what != "" {
+					rt.Fatalf("after %s by %s: %s\n%s", c.Kind(), who, what, stateFingerprint(rt, w.state))
+				}
+			},
+		)
 	})
 }
 
@@ -327,7 +351,12 @@ func firstBrokenInvariant(before, s meeting.State) string {
 	case (s.Phase == meeting.Open || s.Phase == meeting.Paused) && !s.People[s.Presiding].HasRole(meeting.Chair):
 		return "presided by somebody who may not preside"
 	}
-	return cmp.Or(findBrokenPermissionInvariant(s), findBrokenSpeakerQueueInvariant(s), findBrokenGuestInvariant(s), findBrokenSeatingInvariant(s))
+	return cmp.Or(
+		findBrokenPermissionInvariant(s),
+		findBrokenSpeakerQueueInvariant(s),
+		findBrokenGuestInvariant(s),
+		findBrokenSeatingInvariant(s),
+	)
 }
 
 func findBrokenPermissionInvariant(s meeting.State) string {

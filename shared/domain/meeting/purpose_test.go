@@ -21,7 +21,10 @@ func TestPurposeIsFixedAndLimitsCommands(t *testing.T) {
 		return ""
 	}
 	create := func(p meeting.Purpose) meeting.Command {
-		return meeting.Create{Description: meeting.Description{Title: "Phiếu lấy ý kiến", Purpose: p}, Creator: meeting.Participant{Name: "Vân"}}
+		return meeting.Create{
+			Description: meeting.Description{Title: "Phiếu lấy ý kiến", Purpose: p},
+			Creator:     meeting.Participant{Name: "Vân"},
+		}
 	}
 	if code := send(create("party")); code != meeting.Invalid {
 		t.Errorf("unknown purpose: %q", code)

@@ -220,7 +220,13 @@ func (d *decision) askQuestion(c AskQuestion) error {
 	case f.CountQuestionsBy(asker) >= floor.MaxQuestionsPerPerson || f.CountOpenQuestions() >= floor.MaxQuestions:
 		return newRefusal(TooMany, "questions")
 	}
-	d.emit(c.Item, QuestionAsked{Question: c.Question, Asker: asker, To: c.To, Text: body, Late: d.state.isLateForQuestion(c.Item)})
+	d.emit(c.Item, QuestionAsked{
+		Question: c.Question,
+		Asker:    asker,
+		To:       c.To,
+		Text:     body,
+		Late:     d.state.isLateForQuestion(c.Item),
+	})
 	return nil
 }
 
@@ -299,7 +305,8 @@ func (d *decision) callQuestion(c CallQuestion) error {
 	if speech.Person != q.To || q.State == floor.CalledForAnswer {
 		return nil
 	}
-	if limit := speech.ExtendedLimitSeconds(d.now, c.Seconds); limit != speech.Seconds { // they already have the floor: this answer's time starts now
+	if limit := speech.ExtendedLimitSeconds(d.now, c.Seconds); limit != speech.Seconds {
+		// they already have the floor: this answer's time starts now
 		d.emit(c.Item, SpeechLimited{limit})
 	}
 	return nil

@@ -168,7 +168,12 @@ func TestQuestionWaitsForALaterItem(t *testing.T) { // [C21]
 	}
 	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "called"})
 	w.now = w.now.Add(time.Hour)
-	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{chair, viceChair, member, secretary}, Wider: true})
+	w.mustDo(t, secretary, meeting.SetAudience{
+		ID:         "beta",
+		Restricted: true,
+		Audience:   []meeting.PersonID{chair, viceChair, member, secretary},
+		Wider:      true,
+	})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
 	w.mustDo(t, chair, meeting.AskQuestion{Item: "beta", Question: "restricted", To: viceChair, Text: "Ai?"})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
@@ -182,7 +187,10 @@ func TestQuestionWaitsForALaterItem(t *testing.T) { // [C21]
 	w.mustDo(t, member, meeting.WithdrawQuestion{Item: "gamma", Question: "withdrawn"})
 	w.mustDo(t, chair, meeting.CallQuestion{Item: "gamma", Question: "waits"})
 	f := w.state.Contents["gamma"].Floor
-	if len(f.Questions) != 1 || f.Questions[0].State != floor.CalledForAnswer || !f.Questions[0].AskedEarlier || f.Speech.Person != viceChair {
+	if len(f.Questions) != 1 ||
+		f.Questions[0].State != floor.CalledForAnswer ||
+		!f.Questions[0].AskedEarlier ||
+		f.Speech.Person != viceChair {
 		t.Errorf("the running item has %+v", f)
 	}
 	if questionState(w, "waits") != floor.Moved || questionState(w, "withdrawn") != floor.Withdrawn {
@@ -246,9 +254,17 @@ func TestQuestionIsSentAheadToTheItemForQuestions(t *testing.T) { // [C21]
 		change meeting.Command
 		want   meeting.ItemID
 	}{
-		"it is still to come":            {secretary, meeting.EnableQuestions{On: true}, "ask"},
-		"it is a heading":                {secretary, meeting.AddItem{ID: "sub", Parent: "ask", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Đất đai"}}, "sub"},
-		"the addressee has another one":  {secretary, meeting.AddItem{ID: "own", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Y tế", Reporter: viceChair}}, "own"},
+		"it is still to come": {secretary, meeting.EnableQuestions{On: true}, "ask"},
+		"it is a heading": {
+			secretary,
+			meeting.AddItem{ID: "sub", Parent: "ask", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Đất đai"}},
+			"sub",
+		},
+		"the addressee has another one": {
+			secretary,
+			meeting.AddItem{ID: "own", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Y tế", Reporter: viceChair}},
+			"own",
+		},
 		"it is restricted":               {secretary, meeting.SetAudience{ID: "ask", Restricted: true, Audience: everybody}, "alpha"},
 		"the running item is restricted": {secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: everybody}, "alpha"},
 		"it is postponed":                {chair, meeting.SetItemState{Item: "ask", To: meeting.Postponed, Reason: "Hết giờ"}, "alpha"},

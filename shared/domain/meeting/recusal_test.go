@@ -108,8 +108,14 @@ func TestItemCarriesEveryRecusalThatCoversIt(t *testing.T) { // [Q2]
 
 func TestReasonOfARecusalStaysInItsRestrictedItem(t *testing.T) { // [Q2]
 	s := newSitting(t, 5, official.CommitteeBody)
-	s.accept(meeting.AddItem{ID: "closed", Parent: "alpha", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Nhân sự"},
-		Restricted: true, Audience: []meeting.PersonID{"m5"}})
+	s.accept(meeting.AddItem{
+		ID:         "closed",
+		Parent:     "alpha",
+		Type:       meeting.ItemDecide,
+		Details:    meeting.ItemDetails{Title: "Nhân sự"},
+		Restricted: true,
+		Audience:   []meeting.PersonID{"m5"},
+	})
 	s.accept(meeting.DeclareRecusal{Item: "closed", Person: "m5", Reason: "Đang bị xem xét kỷ luật"})
 
 	v := s.vote("alpha", waysOfVoting[0].plan(), 0, 0, 0)

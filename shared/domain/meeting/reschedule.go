@@ -175,7 +175,11 @@ func (d *decision) moveAdvanceVoteDeadlines(newStart time.Time) {
 			case v.State == Prepared && canMove(v.Plan.Until):
 				v.Plan.Until = v.Plan.Until.Add(shift)
 				d.emit(id, VotePrepared{Vote: v.ID, Plan: v.Plan})
-			case v.State == AcceptingBallots && shift > 0 && canMove(v.Deadline) && v.Deadline.After(d.now) && v.Deadline.Add(shift).Sub(d.now) <= MaxVoteDuration:
+			case v.State == AcceptingBallots &&
+				shift > 0 &&
+				canMove(v.Deadline) &&
+				v.Deadline.After(d.now) &&
+				v.Deadline.Add(shift).Sub(d.now) <= MaxVoteDuration:
 				d.emit(id, VoteExtended{v.ID, v.Deadline.Add(shift)})
 			}
 		}

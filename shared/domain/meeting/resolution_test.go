@@ -146,7 +146,13 @@ func TestEarlierVoteWithoutABodyNeedsAllMembersOfOne(t *testing.T) { // [O20]
 	whole := s.room
 	larger := committeeOf(append(s.members, "m4", "m5")...)
 	s.now = s.now.Add(time.Hour)
-	for _, step := range []official.Step{official.StepApprove, official.StepSign, official.StepNumber, official.StepSeal, official.StepIssue} {
+	for _, step := range []official.Step{
+		official.StepApprove,
+		official.StepSign,
+		official.StepNumber,
+		official.StepSeal,
+		official.StepIssue,
+	} {
 		who := secretary
 		if step == official.StepApprove || step == official.StepSign {
 			who = chair

@@ -66,15 +66,23 @@ func TestInvalidRSVPsAreRefused(t *testing.T) {
 		c    meeting.GiveRSVP
 		want meeting.Code
 	}{
-		"for somebody else":      {member, meeting.GiveRSVP{Person: viceChair, Reply: meeting.Coming}, meeting.NotAllowed},
-		"the screen":             {meetingProjector, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
-		"of the screen":          {secretary, meeting.GiveRSVP{Person: meetingProjector, Reply: meeting.Coming}, meeting.NotAllowed},
-		"of nobody":              {secretary, meeting.GiveRSVP{Person: "nobody", Reply: meeting.Coming}, meeting.NotFound},
-		"a plain secretary":      {secondSecretary, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
-		"no reason":              {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: " \t"}, meeting.NeedsReason},
-		"long reason":            {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: strings.Repeat("ữ", meeting.MaxRSVPReasonLen+1)}, meeting.Invalid},
-		"a stand-in not named":   {member, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Position: "Trưởng phòng"}, meeting.Invalid},
-		"long name":              {member, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: strings.Repeat("Ễ", meeting.MaxName+1)}, meeting.Invalid},
+		"for somebody else": {member, meeting.GiveRSVP{Person: viceChair, Reply: meeting.Coming}, meeting.NotAllowed},
+		"the screen":        {meetingProjector, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
+		"of the screen":     {secretary, meeting.GiveRSVP{Person: meetingProjector, Reply: meeting.Coming}, meeting.NotAllowed},
+		"of nobody":         {secretary, meeting.GiveRSVP{Person: "nobody", Reply: meeting.Coming}, meeting.NotFound},
+		"a plain secretary": {secondSecretary, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
+		"no reason":         {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: " \t"}, meeting.NeedsReason},
+		"long reason": {
+			member,
+			meeting.GiveRSVP{Reply: meeting.Absent, Reason: strings.Repeat("ữ", meeting.MaxRSVPReasonLen+1)},
+			meeting.Invalid,
+		},
+		"a stand-in not named": {member, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Position: "Trưởng phòng"}, meeting.Invalid},
+		"long name": {
+			member,
+			meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: strings.Repeat("Ễ", meeting.MaxName+1)},
+			meeting.Invalid,
+		},
 		"no such reply":          {member, meeting.GiveRSVP{Reply: "perhaps"}, meeting.Invalid},
 		"who is not in it":       {outsider, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotFound},
 		"nothing said":           {member, meeting.GiveRSVP{}, meeting.Invalid},
@@ -115,7 +123,9 @@ func TestRSVPRemindersAndRemovedInvitees(t *testing.T) {
 func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 	w := newPublishedMeeting(t)
 	stand := func(of meeting.PersonID) error {
-		_, err := w.do(secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "substitute", Name: "Người dự thay", StandInFor: of}})
+		_, err := w.do(secretary, meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "substitute", Name: "Người dự thay", StandInFor: of},
+		})
 		return err
 	}
 	for _, of := range []meeting.PersonID{member, delegate, invitedPerson} {
@@ -138,7 +148,9 @@ func TestTakingBackAStandInEndsTheSubstitution(t *testing.T) {
 		w := newPublishedMeeting(t)
 		for _, who := range []meeting.PersonID{member, delegate} {
 			w.mustDo(t, secretary, meeting.GiveRSVP{Person: who, Reply: meeting.SendsSubstitute, Name: "Người dự thay"})
-			w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "for-" + who, Name: "Người dự thay", StandInFor: who}})
+			w.mustDo(t, secretary, meeting.SetParticipant{
+				Participant: meeting.Participant{Person: "for-" + who, Name: "Người dự thay", StandInFor: who},
+			})
 		}
 		w.mustDo(t, member, meeting.GiveRSVP{Reply: reply, Reason: "Đổi lịch công tác"})
 		if _, stays := w.state.People["for-"+member]; stays || len(w.state.StandIns()) != 1 {

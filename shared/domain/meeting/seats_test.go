@@ -64,7 +64,9 @@ func TestRemovalFreesSeatAndNewcomerHasNone(t *testing.T) {
 		t.Errorf("by seat: %v", all)
 	}
 	w.mustDo(t, secretary, meeting.AssignSeat{Person: "late", Seat: seat})
-	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}})
+	w.mustDo(t, secretary, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "late", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}},
+	})
 	if w.state.Seating.Occupant(seat) != "" {
 		t.Error("a big screen keeps the seat that it had as a person")
 	}

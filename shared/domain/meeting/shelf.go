@@ -238,7 +238,15 @@ func (d *decision) moveToFolder(c MoveDocument) error {
 	}
 	for n, v := range doc.Versions {
 		if n == 0 {
-			d.emit(c.To, DocumentAttached{Document: doc.ID, Title: doc.Title, Type: doc.Kind, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes})
+			d.emit(c.To, DocumentAttached{
+				Document: doc.ID,
+				Title:    doc.Title,
+				Type:     doc.Kind,
+				Hash:     v.Hash,
+				Name:     v.Name,
+				Pages:    v.Pages,
+				Bytes:    v.Bytes,
+			})
 		} else {
 			d.emit(c.To, DocumentReplaced{doc.ID, v.Hash, v.Name, v.Pages, v.Bytes, SecretPosition{}})
 		}

@@ -23,7 +23,10 @@ type testShelf struct {
 // newTestShelf returns a shelf that has the folder "alpha" with the documents "report" and "annex".
 func newTestShelf(t *testing.T, purpose meeting.Purpose, by meeting.Actor) *testShelf {
 	s := &testShelf{t: t}
-	s.want("", by, meeting.Create{Description: meeting.Description{Title: "Thư viện", Purpose: purpose}, Creator: meeting.Participant{Name: "Vân"}})
+	s.want("", by, meeting.Create{
+		Description: meeting.Description{Title: "Thư viện", Purpose: purpose},
+		Creator:     meeting.Participant{Name: "Vân"},
+	})
 	s.want("", by, folder("alpha", ""))
 	s.want("", by, shelfFile("report", "a", 10))
 	s.want("", by, shelfFile("annex", "b", 10))
@@ -57,7 +60,10 @@ func (s *testShelf) want(code meeting.Code, by meeting.Actor, c meeting.Command)
 }
 
 func TestShelfPermissionMatrix(t *testing.T) { // [C41b] [C41c]
-	accepted := []string{"item.add", "item.change", "item.remove", "item.set_audience", "document.attach", "document.replace", "document.retitle", "document.remove"}
+	accepted := []string{
+		"item.add", "item.change", "item.remove", "item.set_audience", "document.attach", "document.replace",
+		"document.retitle", "document.remove",
+	}
 	for _, c := range append(sampleCommands(), sampleInkCommands()...) {
 		if _, ok := c.(meeting.Create); ok {
 			continue
@@ -74,7 +80,9 @@ func TestShelfPermissionMatrix(t *testing.T) { // [C41b] [C41c]
 			}
 		}
 	}
-	(&testShelf{t: t}).want(meeting.NotAllowed, shelfOwner, meeting.Create{Description: meeting.Description{Title: "Thư viện", Purpose: meeting.ForLibrary}})
+	(&testShelf{t: t}).want(meeting.NotAllowed, shelfOwner, meeting.Create{
+		Description: meeting.Description{Title: "Thư viện", Purpose: meeting.ForLibrary},
+	})
 }
 
 func TestSubfoldersFollowTheAudienceOfTheirFolder(t *testing.T) { // [C41b]
@@ -85,7 +93,9 @@ func TestSubfoldersFollowTheAudienceOfTheirFolder(t *testing.T) { // [C41b]
 	wantReaders := func(owner, other bool) {
 		t.Helper()
 		for _, id := range s.Agenda {
-			if s.MaySeeItem(shelfOwner.Person, id) != owner || s.MaySeeItem(otherLibrarian.Person, id) != other || (s.Items[id].Details.Title != "") != other {
+			if s.MaySeeItem(shelfOwner.Person, id) != owner ||
+				s.MaySeeItem(otherLibrarian.Person, id) != other ||
+				(s.Items[id].Details.Title != "") != other {
 				t.Errorf("folder %+v", s.Items[id])
 			}
 		}
@@ -103,7 +113,10 @@ func TestSubfoldersFollowTheAudienceOfTheirFolder(t *testing.T) { // [C41b]
 
 func TestOnlySharedFoldersWithoutReadersAreReassigned(t *testing.T) { // [C41b]
 	server := meeting.Actor{IsServer: true, RemovedFromRoster: map[meeting.PersonID]bool{librarian.Person: true, shelfOwner.Person: true}}
-	reassign := meeting.Reassign{Successor: meeting.Participant{Person: otherLibrarian.Person, Name: "Hà"}, Removed: []meeting.PersonID{shelfOwner.Person}}
+	reassign := meeting.Reassign{
+		Successor: meeting.Participant{Person: otherLibrarian.Person, Name: "Hà"},
+		Removed:   []meeting.PersonID{shelfOwner.Person},
+	}
 	private := newTestShelf(t, meeting.ForPrivateLibrary, shelfOwner)
 	shared := newTestShelf(t, meeting.ForLibrary, librarian)
 	shared.want("", librarian, folder("beta", ""))
@@ -120,7 +133,14 @@ func TestShelfLimits(t *testing.T) { // [C41c]
 	s := newTestShelf(t, meeting.ForPrivateLibrary, shelfOwner)
 	s.want("", shelfOwner, shelfFile("large", "c", meeting.MaxPrivateShelfBytes-20))
 	s.want(meeting.QuotaExceeded, shelfOwner, shelfFile("more", "d", 1))
-	s.want(meeting.QuotaExceeded, shelfOwner, meeting.ReplaceDocument{Item: "alpha", Document: "annex", Hash: fakeHash("d"), Name: "a.pdf", Pages: 1, Bytes: 1})
+	s.want(meeting.QuotaExceeded, shelfOwner, meeting.ReplaceDocument{
+		Item:     "alpha",
+		Document: "annex",
+		Hash:     fakeHash("d"),
+		Name:     "a.pdf",
+		Pages:    1,
+		Bytes:    1,
+	})
 	s.want("", shelfOwner, shelfFile("same", "a", 10))
 	s.want("", shelfOwner, meeting.RemoveDocument{Item: "alpha", Document: "annex"})
 	s.want("", shelfOwner, shelfFile("more", "d", 10))
@@ -140,7 +160,14 @@ func TestDocumentMovesToAnotherFolder(t *testing.T) { // [C41c]
 	hidden := folder("hidden", "")
 	hidden.Restricted = true
 	s.want("", librarian, hidden)
-	s.want("", librarian, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("c"), Name: "b.pdf", Pages: 1, Bytes: 5})
+	s.want("", librarian, meeting.ReplaceDocument{
+		Item:     "alpha",
+		Document: "report",
+		Hash:     fakeHash("c"),
+		Name:     "b.pdf",
+		Pages:    1,
+		Bytes:    5,
+	})
 	move := meeting.MoveDocument{Item: "alpha", Document: "report", To: "hidden"}
 	s.want(meeting.NotAllowed, shelfOwner, move)
 	s.want(meeting.NotFound, otherLibrarian, move)
@@ -148,7 +175,10 @@ func TestDocumentMovesToAnotherFolder(t *testing.T) { // [C41c]
 	s.want("", librarian, move) // a retry
 	s.want(meeting.NotFound, otherLibrarian, meeting.MoveDocument{Item: "hidden", Document: "report", To: "alpha"})
 	moved, _ := s.Contents["hidden"].Document("report")
-	if len(moved.Versions) != 2 || moved.LatestVersion().Hash != fakeHash("c") || len(s.Contents["alpha"].Documents) != 1 || s.UsedBytes() != 25 {
+	if len(moved.Versions) != 2 ||
+		moved.LatestVersion().Hash != fakeHash("c") ||
+		len(s.Contents["alpha"].Documents) != 1 ||
+		s.UsedBytes() != 25 {
 		t.Errorf("%+v", s.Contents)
 	}
 }

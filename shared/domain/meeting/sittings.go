@@ -173,7 +173,8 @@ func (d *decision) openSitting(c OpenSitting) error {
 	if to == "" || !d.state.People[to].HasRole(Chair) {
 		return newRefusal(NoChair, "presiding")
 	}
-	if to != d.actor.Person && (instructed != "" || acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)) {
+	if to != d.actor.Person &&
+		(instructed != "" || acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)) {
 		d.onBehalfOf = to
 	}
 	e := SittingStarted{Presiding: to, Rule: c.Rule}
@@ -269,7 +270,12 @@ func (s State) applyPhaseEvent(e Event) State {
 		s.Phase = Open
 		s.Attendance = s.recentAttendance(e.At)
 		s.Presiding = b.Presiding
-		s.Sittings = append(slices.Clip(s.Sittings), Sitting{Started: e.At, Presided: []PersonID{b.Presiding}, Quorum: b.Quorum, Rule: b.Rule})
+		s.Sittings = append(slices.Clip(s.Sittings), Sitting{
+			Started:  e.At,
+			Presided: []PersonID{b.Presiding},
+			Quorum:   b.Quorum,
+			Rule:     b.Rule,
+		})
 	case ChairPassed:
 		s.Presiding = b.To
 		s = s.withLastSitting(func(x *Sitting) {

@@ -249,9 +249,17 @@ var meetingPart = statePart{
 }
 
 func (s State) withoutMeetingPart() State {
-	return State{RoomProjectors: s.RoomProjectors, ExcludedFromLibrary: s.ExcludedFromLibrary,
-		Contents: s.Contents, Layers: s.Layers, Sealed: s.Sealed, Secretariat: s.Secretariat,
-		Inboxes: s.Inboxes, AbsenceReasons: s.AbsenceReasons, Scripts: s.Scripts}
+	return State{
+		RoomProjectors:      s.RoomProjectors,
+		ExcludedFromLibrary: s.ExcludedFromLibrary,
+		Contents:            s.Contents,
+		Layers:              s.Layers,
+		Sealed:              s.Sealed,
+		Secretariat:         s.Secretariat,
+		Inboxes:             s.Inboxes,
+		AbsenceReasons:      s.AbsenceReasons,
+		Scripts:             s.Scripts,
+	}
 }
 
 // mapPart returns the part that is one entry of a map in State. locate returns the map and the key.

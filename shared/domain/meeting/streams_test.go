@@ -62,7 +62,13 @@ func TestWhoMayReadEachStream(t *testing.T) { // [S1]
 		{stream: meeting.Stream{Kind: meeting.StreamMeeting, Item: "beta"}},
 	} {
 		tested[row.stream.Kind] = true
-		for phase, readers := range map[string]people{"none": nil, "draft": row.draft, "published": row.published, "open": row.open, "closed": row.closed} {
+		for phase, readers := range map[string]people{
+			"none":      nil,
+			"draft":     row.draft,
+			"published": row.published,
+			"open":      row.open,
+			"closed":    row.closed,
+		} {
 			for _, who := range allPeople {
 				if got := states[phase].MayRead(who, row.stream); got != slices.Contains(readers, who) {
 					t.Errorf("%s: %s may read %v = %t", phase, who, row.stream, got)
@@ -112,7 +118,9 @@ func TestEveryStreamCanBeDroppedAndRestored(t *testing.T) {
 		snapshot := snapshotOf(t, w.state, stream)
 		dropped := w.state.Without(stream)
 		restored, err := dropped.Restore(stream, []byte(snapshot))
-		if err != nil || snapshotOf(t, dropped, stream) != snapshotOf(t, meeting.State{}, stream) || snapshot == snapshotOf(t, dropped, stream) {
+		if err != nil ||
+			snapshotOf(t, dropped, stream) != snapshotOf(t, meeting.State{}, stream) ||
+			snapshot == snapshotOf(t, dropped, stream) {
 			t.Errorf("%v is not dropped, or not restored: %v", stream, err)
 		}
 		for other := range written {

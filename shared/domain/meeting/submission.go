@@ -114,7 +114,9 @@ func (s State) AcceptsSubmissions(id ItemID) bool {
 func (s State) AwaitsSubmission(id ItemID) bool {
 	d := s.Secretariat[id]
 	return s.IsSubmitter(d.SubmissionRequest.From, id) && s.AcceptsSubmissions(id) && !d.HasRequestedSubmission() &&
-		!slices.ContainsFunc(s.Contents[id].Documents, func(doc Document) bool { return doc.LatestVersion().At.After(d.SubmissionRequest.At) })
+		!slices.ContainsFunc(s.Contents[id].Documents, func(doc Document) bool {
+			return doc.LatestVersion().At.After(d.SubmissionRequest.At)
+		})
 }
 
 // FindSubmission returns the item's submission with the given content hash, if the person may read it. The item's
@@ -141,9 +143,23 @@ func (e Event) applySubmission(d secretariat.State) secretariat.State {
 	case SubmitterReminded:
 		d.SubmissionRequest.RemindedAt = e.At
 	case Submitted:
-		d.Submissions = d.Submissions.Add(secretariat.Submission{ID: b.Submission, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, By: e.By, At: e.At})
+		d.Submissions = d.Submissions.Add(secretariat.Submission{
+			ID:    b.Submission,
+			Hash:  b.Hash,
+			Name:  b.Name,
+			Pages: b.Pages,
+			Bytes: b.Bytes,
+			By:    e.By,
+			At:    e.At,
+		})
 	case SubmissionResolved:
-		d.Submissions = d.Submissions.Resolve(b.Submission, secretariat.Submission{State: b.State, ResolvedAt: e.At, ResolvedBy: e.By, ReturnReason: b.Text, Document: string(b.Document)})
+		d.Submissions = d.Submissions.Resolve(b.Submission, secretariat.Submission{
+			State:        b.State,
+			ResolvedAt:   e.At,
+			ResolvedBy:   e.By,
+			ReturnReason: b.Text,
+			Document:     string(b.Document),
+		})
 	}
 	return d
 }
@@ -308,7 +324,23 @@ func (d *decision) acceptSubmission(c AcceptSubmission) error {
 		return newRefusal(NotFound, "document")
 	}
 	if _, there := d.state.Contents[c.Item].Document(c.Document); there {
-		return d.replaceDocument(ReplaceDocument{Item: c.Item, Document: c.Document, Hash: p.Hash, Name: p.Name, Pages: p.Pages, Bytes: p.Bytes})
+		return d.replaceDocument(ReplaceDocument{
+			Item:     c.Item,
+			Document: c.Document,
+			Hash:     p.Hash,
+			Name:     p.Name,
+			Pages:    p.Pages,
+			Bytes:    p.Bytes,
+		})
 	}
-	return d.attachDocument(AttachDocument{Item: c.Item, Document: c.Document, Title: c.Title, Type: c.Type, Hash: p.Hash, Name: p.Name, Pages: p.Pages, Bytes: p.Bytes})
+	return d.attachDocument(AttachDocument{
+		Item:     c.Item,
+		Document: c.Document,
+		Title:    c.Title,
+		Type:     c.Type,
+		Hash:     p.Hash,
+		Name:     p.Name,
+		Pages:    p.Pages,
+		Bytes:    p.Bytes,
+	})
 }

@@ -72,7 +72,8 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 	if p.ReturnReason != "Thiếu phụ lục 2" || p.ResolvedBy != secretary || !w.state.AwaitsSubmission("alpha") {
 		t.Errorf("returned: %+v", p)
 	}
-	wantRefusal(t, w, secondSecretary, meeting.AcceptSubmission{Item: "alpha", Submission: "p1", Document: "new"}, meeting.BadState) // the other secretary was first
+	// the other secretary was first
+	wantRefusal(t, w, secondSecretary, meeting.AcceptSubmission{Item: "alpha", Submission: "p1", Document: "new"}, meeting.BadState)
 
 	w.mustDo(t, delegate, submit("p2", "d"))
 	accept := meeting.AcceptSubmission{Item: "alpha", Submission: "p2", Document: "new", Title: "Tờ trình 112", Type: "Tờ trình"}
@@ -84,7 +85,11 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 	w.mustDo(t, delegate, submit("p3", "e"))
 	w.mustDo(t, secondSecretary, meeting.AcceptSubmission{Item: "alpha", Submission: "p3", Document: "new"})
 	doc, _ := w.state.Contents["alpha"].Document("new")
-	if len(doc.Versions) != 2 || doc.Title != "Tờ trình 112" || doc.Versions[0].Hash != fakeHash("d") || doc.LatestVersion().Hash != fakeHash("e") || doc.LatestVersion().Name != "e.docx" {
+	if len(doc.Versions) != 2 ||
+		doc.Title != "Tờ trình 112" ||
+		doc.Versions[0].Hash != fakeHash("d") ||
+		doc.LatestVersion().Hash != fakeHash("e") ||
+		doc.LatestVersion().Name != "e.docx" {
 		t.Errorf("%+v", doc)
 	}
 }
@@ -92,7 +97,8 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 // Only the submitter and the item's secretaries can read an unaccepted submission.
 func TestSubmissionVisibility(t *testing.T) { // [A8a]
 	w := newDraftMeeting(t)
-	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"}) // restricted; the delegate is not in the audience
+	// restricted; the delegate is not in the audience
+	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"})
 	in := submit("p1", "c")
 	in.Item = "beta"
 	w.mustDo(t, delegate, in)
@@ -141,7 +147,13 @@ func TestSubmissionRefusedAfterItemEnds(t *testing.T) { // [C34]
 		t.Error("who is waited for")
 	}
 	w.mustDo(t, chair, meeting.Close{})
-	wantRefusal(t, w, member, meeting.Submit{Item: "gamma", Submission: "p1", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10}, meeting.BadState)
+	wantRefusal(
+		t,
+		w,
+		member,
+		meeting.Submit{Item: "gamma", Submission: "p1", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
+		meeting.BadState,
+	)
 	if w.state.AwaitsSubmission("gamma") {
 		t.Error("he is waited for after the close")
 	}
@@ -181,7 +193,14 @@ func TestAttachedDocumentSatisfiesSubmissionRequest(t *testing.T) {
 	w := newDraftMeeting(t)
 	requestSubmissions(t, w)
 	w.now = w.now.Add(time.Hour)
-	w.mustDo(t, secretary, meeting.AttachDocument{Item: "gamma", Document: "mail", Hash: fakeHash("a"), Name: "a.pdf", Pages: 5, Bytes: 100})
+	w.mustDo(t, secretary, meeting.AttachDocument{
+		Item:     "gamma",
+		Document: "mail",
+		Hash:     fakeHash("a"),
+		Name:     "a.pdf",
+		Pages:    5,
+		Bytes:    100,
+	})
 	if w.state.AwaitsSubmission("gamma") {
 		t.Error("he is still waited for")
 	}
@@ -189,13 +208,17 @@ func TestAttachedDocumentSatisfiesSubmissionRequest(t *testing.T) {
 
 func TestUnacceptedSubmissionsStayInSecretariatStream(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		runRandomCommands(rt, t, func(_ *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
-			for _, e := range events {
-				in, ok := e.Body.(meeting.Submitted)
-				if ok && (e.Stream.Kind != meeting.StreamSecretariat || e.Item == "" || !before.IsSubmitter(who, e.Item)) {
-					rt.Fatalf("%s by %s: %+v", c.Kind(), who, in)
+		runRandomCommands(
+			rt,
+			t,
+			func(_ *meetingFixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
+				for _, e := range events {
+					in, ok := e.Body.(meeting.Submitted)
+					if ok && (e.Stream.Kind != meeting.StreamSecretariat || e.Item == "" || !before.IsSubmitter(who, e.Item)) {
+						rt.Fatalf("%s by %s: %+v", c.Kind(), who, in)
+					}
 				}
-			}
-		})
+			},
+		)
 	})
 }

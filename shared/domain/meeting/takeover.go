@@ -84,8 +84,13 @@ func (d *decision) removeUnitSecretaries() {
 func (d *decision) joinRestrictedItems() {
 	for _, id := range slices.Sorted(maps.Keys(d.state.Items)) {
 		if i := d.state.Items[id]; i.Restricted && !slices.Contains(i.Audience, d.actor.Person) {
-			d.emit("", AudienceSet{ID: id, Restricted: true, Audience: sortedPeople(append(slices.Clone(i.Audience), d.actor.Person)), Wider: i.Wider,
-				Inherited: i.Inherited})
+			d.emit("", AudienceSet{
+				ID:         id,
+				Restricted: true,
+				Audience:   sortedPeople(append(slices.Clone(i.Audience), d.actor.Person)),
+				Wider:      i.Wider,
+				Inherited:  i.Inherited,
+			})
 		}
 	}
 }

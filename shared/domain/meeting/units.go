@@ -160,7 +160,10 @@ func (d *decision) inviteUnit(c InviteUnit) error {
 func (d *decision) isInvitedUnitCommand(c Command) bool {
 	name, ok := c.(NameAttendees)
 	_, isInvited := d.state.InvitedUnits[name.Unit]
-	return ok && isInvited && d.state.Phase != Draft && (d.actor.IsRoomSecretary || d.actor.Roster.Org.Administers(d.actor.Person, name.Unit))
+	return ok &&
+		isInvited &&
+		d.state.Phase != Draft &&
+		(d.actor.IsRoomSecretary || d.actor.Roster.Org.Administers(d.actor.Person, name.Unit))
 }
 
 func (d *decision) nameAttendees(c NameAttendees) error {

@@ -16,24 +16,42 @@ import (
 // officeRoster is the roster of every test actor. The person "head" administers the finance department.
 var officeRoster = func() roster.State {
 	s := roster.State{People: map[roster.PersonID]roster.Person{}, Halls: map[roster.HallID]roster.Hall{
-		"main": {ID: "main", Name: "Hội trường", Plan: seating.Plan{Shape: seating.Rows, Seats: 12, People: []meeting.PersonID{"absent", "", "", "", member}}}}}
+		"main": {
+			ID:   "main",
+			Name: "Hội trường",
+			Plan: seating.Plan{Shape: seating.Rows, Seats: 12, People: []meeting.PersonID{"absent", "", "", "", member}},
+		}}}
 	for _, id := range []meeting.PersonID{secretary, chair, viceChair, member, delegate, "head", "clerk", "auditor", "retired"} {
 		s.People[id] = roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id)}
 	}
 	past := org.Period{Until: "2020-12-31"}
 	s.Org = org.Apply(org.State{}, org.Change{
-		Units: []org.Unit{{ID: "finance", Name: "Tài chính", Admins: []org.PersonID{"head"}}, {ID: "audit", Parent: "finance", Name: "Thanh tra"}, {ID: "health", Name: "Y tế"}},
+		Units: []org.Unit{
+			{ID: "finance", Name: "Tài chính", Admins: []org.PersonID{"head"}},
+			{ID: "audit", Parent: "finance", Name: "Thanh tra"},
+			{ID: "health", Name: "Y tế"},
+		},
 		Positions: []org.Position{{Person: "clerk", Unit: "finance", Title: "Chuyên viên"}, {Person: "auditor", Unit: "audit"},
 			{Person: delegate, Unit: "finance"}, {Person: "retired", Unit: "finance", Period: past}},
-		Bodies: []org.Body{{ID: "board", Name: "Thường trực", Unit: "health", Members: []org.Membership{{Person: "retired", Role: org.Chairman, Period: past},
-			{Person: chair, Role: org.Chairman, Period: org.Period{From: "2021-01-01"}}, {Person: secretary, Role: org.ViceChairman}, {Person: member}, {Person: "removed"}}}},
+		Bodies: []org.Body{
+			{ID: "board", Name: "Thường trực", Unit: "health", Members: []org.Membership{
+				{Person: "retired", Role: org.Chairman, Period: past},
+				{Person: chair, Role: org.Chairman, Period: org.Period{From: "2021-01-01"}},
+				{Person: secretary, Role: org.ViceChairman},
+				{Person: member},
+				{Person: "removed"},
+			}},
+		},
 	})
 	return s
 }()
 
 func TestMeetingStartsWithTheMembersOfItsBody(t *testing.T) { // [U5]
 	w := &meetingFixture{now: meetingStartTime}
-	create := meeting.Create{Description: meeting.Description{Title: "Giao ban", Body: "board"}, Creator: meeting.Participant{Name: "Thư ký"}}
+	create := meeting.Create{
+		Description: meeting.Description{Title: "Giao ban", Body: "board"},
+		Creator:     meeting.Participant{Name: "Thư ký"},
+	}
 	w.mustDo(t, secretary, create)
 	want := map[meeting.PersonID]meeting.Participant{
 		chair:     {Person: chair, Name: string(chair), Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true},
@@ -116,8 +134,10 @@ func TestPublishingAppliesTheSeatMapOfTheHall(t *testing.T) { // [U7]
 
 func TestUnitAdministratorDraftsAndTheOfficeSends(t *testing.T) { // [U14]
 	create := func(host org.UnitID, body org.BodyID, purpose meeting.Purpose) meeting.Create {
-		return meeting.Create{Description: meeting.Description{Title: "Giao ban", HostUnit: host, Body: body, Purpose: purpose},
-			Creator: meeting.Participant{Name: "Trưởng phòng"}}
+		return meeting.Create{
+			Description: meeting.Description{Title: "Giao ban", HostUnit: host, Body: body, Purpose: purpose},
+			Creator:     meeting.Participant{Name: "Trưởng phòng"},
+		}
 	}
 	w := &meetingFixture{now: meetingStartTime}
 	expect := func(who meeting.PersonID, c meeting.Command, want string) {
@@ -132,15 +152,24 @@ func TestUnitAdministratorDraftsAndTheOfficeSends(t *testing.T) { // [U14]
 		expect("head", c, "not_allowed")
 	}
 	w.mustDo(t, "head", create("audit", "", meeting.ForMeeting))
-	w.mustDo(t, "head", meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Name: "Chủ tịch", Roles: []meeting.Role{meeting.Chair}}})
-	w.mustDo(t, "head", meeting.SetParticipant{Participant: meeting.Participant{Person: secretary, Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}})
+	w.mustDo(t, "head", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: chair, Name: "Chủ tịch", Roles: []meeting.Role{meeting.Chair}},
+	})
+	w.mustDo(t, "head", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: secretary, Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}},
+	})
 	expect("head", meeting.Describe{Description: meeting.Description{Title: "x", HostUnit: "finance"}}, "ok1")
 	expect("head", meeting.Describe{Description: meeting.Description{Title: "x", HostUnit: "health"}}, "not_allowed")
 	expect("head", meeting.Describe{Description: meeting.Description{Title: "x", Body: "board"}}, "not_allowed")
 	expect("head", meeting.TakeOver{}, "not_allowed")
 	expect("head", meeting.Publish{}, "bad_state")
 	expect(secretary, meeting.Publish{}, "bad_state")
-	w.mustDo(t, "head", meeting.AddItem{ID: "staff", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}, Restricted: true})
+	w.mustDo(t, "head", meeting.AddItem{
+		ID:         "staff",
+		Type:       meeting.ItemReport,
+		Details:    meeting.ItemDetails{Title: "Nhân sự"},
+		Restricted: true,
+	})
 	w.mustDo(t, secretary, meeting.TakeOver{})
 	if !w.state.MaySeeItem(secretary, "staff") {
 		t.Error("no secretary can change the author's restricted item")

@@ -15,10 +15,34 @@ func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 		allowed meeting.PersonID
 		refused []meeting.PersonID
 	}{
-		"no chair":                  {[]meeting.PersonID{chair, viceChair}, minutesRef, meeting.Chair, delegate, []meeting.PersonID{secondSecretary, invitedPerson}},
-		"item without a chair":      {[]meeting.PersonID{viceChair}, restrictedMinutesRef, meeting.Chair, member, []meeting.PersonID{secretary, delegate}},
-		"item without a secretary":  {[]meeting.PersonID{secretary}, restrictedMinutesRef, meeting.Secretary, member, []meeting.PersonID{delegate}},
-		"item with only one reader": {[]meeting.PersonID{viceChair, member}, restrictedMinutesRef, meeting.Chair, secretary, []meeting.PersonID{member, secondSecretary}},
+		"no chair": {
+			[]meeting.PersonID{chair, viceChair},
+			minutesRef,
+			meeting.Chair,
+			delegate,
+			[]meeting.PersonID{secondSecretary, invitedPerson},
+		},
+		"item without a chair": {
+			[]meeting.PersonID{viceChair},
+			restrictedMinutesRef,
+			meeting.Chair,
+			member,
+			[]meeting.PersonID{secretary, delegate},
+		},
+		"item without a secretary": {
+			[]meeting.PersonID{secretary},
+			restrictedMinutesRef,
+			meeting.Secretary,
+			member,
+			[]meeting.PersonID{delegate},
+		},
+		"item with only one reader": {
+			[]meeting.PersonID{viceChair, member},
+			restrictedMinutesRef,
+			meeting.Chair,
+			secretary,
+			[]meeting.PersonID{member, secondSecretary},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newClosedMeeting(t)

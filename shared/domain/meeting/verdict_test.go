@@ -160,9 +160,15 @@ func TestOnlyAnAnnouncedResultKeepsTheOldRule(t *testing.T) { // [Q16]
 	s.accept(prepareOnAlpha("v", waysOfVoting[0].plan()))
 	s.castOnDevices("alpha", waysOfVoting[0].plan(), []int{0, 1})
 	old := withTieOfRelease010(s.state.Sealed["alpha"].Votes["v"].Result)
-	s.state = meeting.Apply(s.state, meeting.Event{Stream: meeting.SealedStream("alpha"), Body: meeting.VoteCounted{Vote: "v", Result: old}})
+	s.state = meeting.Apply(s.state, meeting.Event{
+		Stream: meeting.SealedStream("alpha"),
+		Body:   meeting.VoteCounted{Vote: "v", Result: old},
+	})
 
-	replayed := meeting.Apply(s.state, meeting.Event{Stream: meeting.ItemStream("alpha"), Body: meeting.VoteAnnounced{Vote: "v", Result: old}})
+	replayed := meeting.Apply(s.state, meeting.Event{
+		Stream: meeting.ItemStream("alpha"),
+		Body:   meeting.VoteAnnounced{Vote: "v", Result: old},
+	})
 	v, _ := replayed.Contents["alpha"].FindVote("v")
 	if !replayed.Sealed["alpha"].Votes["v"].Preview(v).Result.Equal(old) || !v.Result.PassedBelowHalf() {
 		t.Errorf("an announced result became %+v", v.Result)

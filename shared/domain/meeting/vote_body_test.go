@@ -17,8 +17,16 @@ var openV = meeting.OpenVote{Item: "alpha", Vote: "v"}
 // twoBodies returns an office whose committee and council both consist of sevenMembers. Only the committee has its own rule.
 func twoBodies() *roster.State {
 	room := roster.State{People: map[roster.PersonID]roster.Person{}, VotingRules: map[roster.RuleID]roster.Rule{
-		"own": {ID: "own", Version: 1, Name: "Quy chế", Source: "1/QĐ", Base: roster.VoteBasePresentMembers,
-			Need: roster.Fraction{Num: 1, Den: 2, More: true}, StandIns: true, RecusedLeaveBase: true}}}
+		"own": {
+			ID:               "own",
+			Version:          1,
+			Name:             "Quy chế",
+			Source:           "1/QĐ",
+			Base:             roster.VoteBasePresentMembers,
+			Need:             roster.Fraction{Num: 1, Den: 2, More: true},
+			StandIns:         true,
+			RecusedLeaveBase: true,
+		}}}
 	var members []org.Membership
 	for _, who := range sevenMembers {
 		room.People[who] = roster.Person{ID: who, Name: string(who)}
@@ -188,7 +196,12 @@ func TestRecusedMemberIsNotConsulted(t *testing.T) { // [Y2]
 	plan.Rule, _ = poll.BuiltinRule(poll.RuleSetCommittee)
 	plan.Rule.SilenceIsConsent = true
 	c := draftConsultation(t, plan)
-	c.want("", secretary, meeting.DeclareRecusal{Item: meeting.ConsultationItem, Person: member, Reason: "Có lợi ích"}, meeting.SubmitConsultation{})
+	c.want(
+		"",
+		secretary,
+		meeting.DeclareRecusal{Item: meeting.ConsultationItem, Person: member, Reason: "Có lợi ích"},
+		meeting.SubmitConsultation{},
+	)
 	c.want(meeting.ConsultationFrozen, secretary, meeting.WithdrawRecusal{Item: meeting.ConsultationItem, Person: member})
 	c.want("", chair, meeting.SendConsultation{Submission: 1})
 	c.want(meeting.NotAllowed, member, answerWith(agree, agree))

@@ -63,7 +63,11 @@ func TestPaperBallotsAreCountedInABreakAfterAVoterHasLeft(t *testing.T) {
 	if v := w.voteByID(secretVoteID); !slices.Equal(v.Roll.Absent, []meeting.PersonID{viceChair}) || !v.Opened.Equal(v.Posed) {
 		t.Errorf("absent %v, posed %v, opened %v", v.Roll.Absent, v.Posed, v.Opened)
 	}
-	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1}})
+	w.mustDo(t, secretary, meeting.EnterManualTally{
+		Item:  "alpha",
+		Vote:  secretVoteID,
+		Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1},
+	})
 	if absent := w.voteByID(secretVoteID).Roll.Absent; len(absent) != 2 {
 		t.Errorf("with one ballot, the absent are %v", absent)
 	}
@@ -85,7 +89,11 @@ func TestPaperVoteCannotBeOpenedAndIsCountedAfterItsHeadTellerHasLeft(t *testing
 	wantRefusal(t, w, chair, meeting.OpenVote{Item: "alpha", Vote: id}, meeting.BadState)
 	w.now = w.now.Add(time.Minute)
 	w.mustDo(t, secretary, meeting.RecordPresence{People: tellers.People, As: attendance.Left})
-	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}})
+	w.mustDo(t, secretary, meeting.EnterManualTally{
+		Item:  "alpha",
+		Vote:  id,
+		Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1},
+	})
 	if head := w.voteByID(id).HeadTeller; head != member {
 		t.Errorf("the head teller is %q", head)
 	}
@@ -95,7 +103,11 @@ func TestDelayedAnnouncementDoesNotPublishARecount(t *testing.T) {
 	w := newOpenMeeting(t)
 	id := secretVoteID
 	for _, counts := range [][]int{{2, 1, 0}, {1, 2, 0}} {
-		w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: counts, Cast: 3, Chairman: -1}})
+		w.mustDo(t, secretary, meeting.EnterManualTally{
+			Item:  "alpha",
+			Vote:  id,
+			Tally: poll.ManualTally{Counts: counts, Cast: 3, Chairman: -1},
+		})
 	}
 	wantRefusal(t, w, chair, meeting.AnnounceVote{Item: "alpha", Vote: id}, meeting.ChangedSinceRead)
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: id, Recounts: 1})

@@ -85,7 +85,12 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		return nil
 	}
 	sincePosed := countsLeavers || wasHeldEarlier
-	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About), SincePosed: sincePosed})
+	d.emit(c.Item, VoteOpened{
+		Vote:       c.Vote,
+		Roll:       roll,
+		About:      d.resolveDocumentVersion(c.Item, v.Plan.About),
+		SincePosed: sincePosed,
+	})
 	d.emit(c.Item, VoteClosed{c.Vote, ClosedByManualTally})
 	v.Roll = roll
 	d.emitVoteResult(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
@@ -172,7 +177,8 @@ func (s State) wasSuspendedSincePosed(item ItemID, v Voting) bool {
 // wasHeldBeforeSuspension reports whether the voters are those who were present when the item was suspended. That is not
 // assumed for a show of hands that is first entered after the item has resumed, because it may have been held only then.
 func (s State) wasHeldBeforeSuspension(item ItemID, v Voting) bool {
-	return s.wasSuspendedSincePosed(item, v) && (v.Plan.Poll.Mode == poll.Secret || s.Items[item].State == Suspended || v.Opened.Equal(v.Posed))
+	return s.wasSuspendedSincePosed(item, v) &&
+		(v.Plan.Poll.Mode == poll.Secret || s.Items[item].State == Suspended || v.Opened.Equal(v.Posed))
 }
 
 func (s State) wasPosedInThisSitting(v Voting) bool {

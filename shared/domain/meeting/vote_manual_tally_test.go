@@ -20,8 +20,11 @@ func TestShowOfHands(t *testing.T) {
 		return err
 	}
 	for name, f := range map[string]poll.ManualTally{
-		"more hands than people": newShowOfHandsTally(3, 1, 0), "two rows": newShowOfHandsTally(2, 1), "fewer than none": newShowOfHandsTally(2, -1, 0),
-		"sums": {Counts: []int{1, 1, 0}, Cast: 3, Chairman: -1}, "the Chairman nowhere": {Counts: []int{1, 1, 0}, Cast: 2, Chairman: 2},
+		"more hands than people": newShowOfHandsTally(3, 1, 0),
+		"two rows":               newShowOfHandsTally(2, 1),
+		"fewer than none":        newShowOfHandsTally(2, -1, 0),
+		"sums":                   {Counts: []int{1, 1, 0}, Cast: 3, Chairman: -1},
+		"the Chairman nowhere":   {Counts: []int{1, 1, 0}, Cast: 2, Chairman: 2},
 	} {
 		if err := enter(f); refusalCode(err) != meeting.Invalid {
 			t.Errorf("%s: %v", name, err)
@@ -42,7 +45,8 @@ func TestShowOfHands(t *testing.T) {
 	if r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.NotVoted != 0 {
 		t.Errorf("%+v", r)
 	}
-	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}); err != nil { // re-entered before the result is announced
+	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}); err != nil {
+		// re-entered before the result is announced
 		t.Fatal(err)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID, Recounts: 1})
@@ -58,7 +62,11 @@ func TestShowOfHands(t *testing.T) {
 	}
 	w.mustDo(t, secondSecretary, correct) // on the chair's instruction
 	v = w.voteByID(liveResultsVoteID)
-	if v.Result.For != 2 || v.Result.Reason != poll.Majority || len(v.Corrections) != 1 || v.Corrections[0].Result.For != 1 || v.Corrections[0].Reason != "Đếm lại" {
+	if v.Result.For != 2 ||
+		v.Result.Reason != poll.Majority ||
+		len(v.Corrections) != 1 ||
+		v.Corrections[0].Result.For != 1 ||
+		v.Corrections[0].Reason != "Đếm lại" {
 		t.Errorf("%+v", v)
 	}
 	silent := correct
@@ -80,7 +88,12 @@ func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 		t.Errorf("when it is counted: %v", err)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
-	_, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(0, 3, 0), Reason: "Khác"})
+	_, err := w.do(chair, meeting.CorrectManualTally{
+		Item:   "alpha",
+		Vote:   liveResultsVoteID,
+		Tally:  newShowOfHandsTally(0, 3, 0),
+		Reason: "Khác",
+	})
 	if refusalCode(err) != meeting.BadState {
 		t.Errorf("when it is announced: %v", err)
 	}
@@ -119,7 +132,10 @@ func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	w.mustDo(t, chair, correct)
 	w.mustDo(t, chair, correct) // repeating it is a no-op
 	v := w.voteByID("paper")
-	if len(v.Corrections) != 1 || v.Corrections[0].Result.Options[1].Mark != "removal_vote" || v.Result.Options[1].Mark != "" || v.Result.Options[1].Grades[2] != 1 {
+	if len(v.Corrections) != 1 ||
+		v.Corrections[0].Result.Options[1].Mark != "removal_vote" ||
+		v.Result.Options[1].Mark != "" ||
+		v.Result.Options[1].Grades[2] != 1 {
 		t.Errorf("%+v", v)
 	}
 }
@@ -140,8 +156,11 @@ func TestDelayedCommandsDoNotActOnAChangedVote(t *testing.T) {
 		edit func(*meeting.VotePlan)
 		want meeting.Code
 	}{
-		"question":   {func(p *meeting.VotePlan) { p.Question += " (phương án 2)" }, meeting.ChangedSinceRead},
-		"options":    {func(p *meeting.VotePlan) { p.Poll.Options[0], p.Poll.Options[1] = p.Poll.Options[1], p.Poll.Options[0] }, meeting.ChangedSinceRead},
+		"question": {func(p *meeting.VotePlan) { p.Question += " (phương án 2)" }, meeting.ChangedSinceRead},
+		"options": {
+			func(p *meeting.VotePlan) { p.Poll.Options[0], p.Poll.Options[1] = p.Poll.Options[1], p.Poll.Options[0] },
+			meeting.ChangedSinceRead,
+		},
 		"time limit": {func(p *meeting.VotePlan) { p.Seconds = 90 }, ""},
 	} {
 		for verb, command := range commands {
@@ -205,7 +224,11 @@ func TestCountsEnteredDuringAnotherItemKeepTheVotersOfThatTime(t *testing.T) {
 			t.Errorf("%s: absent %v, posed %v, opened %v", id, v.Roll.Absent, v.Posed, v.Opened)
 		}
 		// A third ballot shows that the late check-in was only forgotten.
-		w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: id, Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}})
+		w.mustDo(t, secretary, meeting.EnterManualTally{
+			Item:  "alpha",
+			Vote:  id,
+			Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1},
+		})
 		if absent := w.voteByID(id).Roll.Absent; len(absent) != 0 {
 			t.Errorf("%s: with three ballots, the absent are %v", id, absent)
 		}

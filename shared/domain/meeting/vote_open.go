@@ -168,7 +168,12 @@ func (d *decision) openVote(c OpenVote) error {
 	}
 	v = d.updateVoteRule(c.Item, v)
 	d.presentVotedVersion(c.Item, v)
-	e := VoteOpened{Vote: c.Vote, Roll: d.state.CurrentVoterRoll(c.Item, v.Plan), About: d.resolveDocumentVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
+	e := VoteOpened{
+		Vote:     c.Vote,
+		Roll:     d.state.CurrentVoterRoll(c.Item, v.Plan),
+		About:    d.resolveDocumentVersion(c.Item, v.Plan.About),
+		Deadline: v.Plan.Until,
+	}
 	if len(e.Roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")
 	}
@@ -231,7 +236,10 @@ func (d *decision) extendAfterOutage(c ExtendVote) {
 func (c Content) deferAdoption(vote VoteID) Content {
 	amendment, _ := c.FindVote(vote)
 	for _, v := range c.Votes {
-		if amendment.Plan.Kind == Amendment && v.Plan.Kind == Adoption && v.State == QuestionDisplayed && v.Plan.draft() == amendment.Plan.draft() {
+		if amendment.Plan.Kind == Amendment &&
+			v.Plan.Kind == Adoption &&
+			v.State == QuestionDisplayed &&
+			v.Plan.draft() == amendment.Plan.draft() {
 			c, _ = c.withVote(v.ID, func(v *Voting) {
 				v.State = Prepared
 				v.Posed = time.Time{}

@@ -24,7 +24,12 @@ func TestExtendVoteChecksTheNewDeadline(t *testing.T) {
 		"no deadline":              {w.now, time.Time{}, "", 1},
 		"retry after the deadline": {deadline.Add(time.Minute), deadline, "", 0},
 	} {
-		events, err := meeting.Decide(w.state, actor(chair), meeting.ExtendVote{Item: "alpha", Vote: liveResultsVoteID, Until: c.until}, c.at)
+		events, err := meeting.Decide(
+			w.state,
+			actor(chair),
+			meeting.ExtendVote{Item: "alpha", Vote: liveResultsVoteID, Until: c.until},
+			c.at,
+		)
 		if (err == nil) != (c.code == "") || err != nil && refusalCode(err) != c.code || len(events) != c.events {
 			t.Errorf("%s: got %d events, error %v; want %d events, code %q", name, len(events), err, c.events, c.code)
 			continue

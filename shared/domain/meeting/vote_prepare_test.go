@@ -55,7 +55,10 @@ func TestVotePermissions(t *testing.T) {
 	w := newOpenMeeting(t)
 	states := map[string]meeting.State{}
 	var names []string
-	note := func(name string) { names = append(names, name); states[name] = w.state }
+	note := func(name string) {
+		names = append(names, name)
+		states[name] = w.state
+	}
 	note("prepared")
 	w.mustDo(t, chair, meeting.PoseVote{Item: "alpha", Vote: liveResultsVoteID})
 	note("posed")

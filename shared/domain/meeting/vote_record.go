@@ -25,7 +25,14 @@ type VoteRecord struct {
 
 // BuildVoteRecord copies from the current state the meeting details that are printed in the vote's documents.
 func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
-	r := VoteRecord{Title: s.Title, Place: s.Place, Number: s.ItemNumber(item), Item: s.ItemDetails(item).Title, Presiding: s.Presiding, Secretary: s.MinuteTaker()}
+	r := VoteRecord{
+		Title:     s.Title,
+		Place:     s.Place,
+		Number:    s.ItemNumber(item),
+		Item:      s.ItemDetails(item).Title,
+		Presiding: s.Presiding,
+		Secretary: s.MinuteTaker(),
+	}
 	if doc, ok := s.Contents[item].Document(v.Plan.About.Document); ok {
 		r.About = doc.Title
 	}
@@ -36,7 +43,14 @@ func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
 	}
 	for _, id := range sortedPeople(who) {
 		if p, ok := s.Person(id); ok {
-			r.People = append(r.People, Participant{Person: id, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit, Order: p.Order})
+			r.People = append(r.People, Participant{
+				Person:    id,
+				Name:      p.Name,
+				Honorific: p.Honorific,
+				Position:  p.Position,
+				Unit:      p.Unit,
+				Order:     p.Order,
+			})
 		}
 	}
 	return r

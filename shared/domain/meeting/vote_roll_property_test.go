@@ -62,7 +62,10 @@ func (o *rollOracle) currentBase() map[meeting.PersonID]bool {
 func (o *rollOracle) changeRoll() {
 	who := oneOf[meeting.PersonID](o, "m4", "m5", "m6", "m8")
 	standIn := oneOf[meeting.PersonID](o, "s1", "s2")
-	as := oneOf(o, attendance.Present, attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone)
+	as := oneOf(
+		o, attendance.Present, attendance.Present, attendance.Present, attendance.Left, attendance.Absent,
+		attendance.AttendsByPhone,
+	)
 	mark := meeting.RecordPresence{People: []meeting.PersonID{oneOf(o, who, standIn)}, As: as}
 	c := oneOf[meeting.Command](o, mark, mark, mark, mark, correction(who, as), setMember(who), setMember(who),
 		setStandIn(standIn, who), setStandIn(standIn, who), setStandIn(oneOf(o, who, standIn), ""),
@@ -177,7 +180,8 @@ func (o *rollOracle) hasVoted(who meeting.PersonID) bool {
 // isAttended reports whether someone is in the room who could use the seat.
 func (o *rollOracle) isAttended(seat meeting.PersonID) bool {
 	for who, p := range o.people {
-		if o.present[who] && (who == seat || o.plan.Poll.Rule.StandIns && p.StandInFor == seat && o.people[seat].Member && !o.hasVoted(who)) {
+		if o.present[who] &&
+			(who == seat || o.plan.Poll.Rule.StandIns && p.StandInFor == seat && o.people[seat].Member && !o.hasVoted(who)) {
 			return true
 		}
 	}
@@ -241,8 +245,15 @@ func (o *rollOracle) closeAndCompare() {
 func playRandomMeeting(t *testing.T, body org.BodyID, seed uint64) map[string]bool {
 	w := newSessionOf(t, body).meetingFixture
 	w.mark(t, attendance.Present, delegate)
-	o := &rollOracle{t: t, w: w, rnd: rand.New(rand.NewPCG(seed, 0)), reached: map[string]bool{}, people: maps.Clone(w.state.People),
-		present: map[meeting.PersonID]bool{delegate: true}, recused: map[meeting.PersonID]bool{}}
+	o := &rollOracle{
+		t:       t,
+		w:       w,
+		rnd:     rand.New(rand.NewPCG(seed, 0)),
+		reached: map[string]bool{},
+		people:  maps.Clone(w.state.People),
+		present: map[meeting.PersonID]bool{delegate: true},
+		recused: map[meeting.PersonID]bool{},
+	}
 	for _, who := range sevenMembers {
 		o.present[who] = true
 	}
@@ -279,8 +290,11 @@ func playRandomMeeting(t *testing.T, body org.BodyID, seed uint64) map[string]bo
 // The four properties are: ballots never exceed the base (closeAndCompare); an absent person casts no ballot (cast); a seat
 // has at most one winner (matterLedger.winners); a text is adopted once, in the version voted on (matterLedger.check).
 func TestRandomMeetingsOfTwoBodies(t *testing.T) { // [Q2] [Q19] [Q20] [Q21]
-	together := []string{"winners in two rounds", "amended and adopted", "vote.annulled", "vote.cast recused", "arrival", "leaving",
-		"member added", "member removed", "participant.set vote_is_open", "participant.remove vote_is_open", "mandate begins", "mandate ends"}
+	together := []string{
+		"winners in two rounds", "amended and adopted", "vote.annulled", "vote.cast recused", "arrival", "leaving",
+		"member added", "member removed", "participant.set vote_is_open", "participant.remove vote_is_open",
+		"mandate begins", "mandate ends",
+	}
 	var meetings []map[string]bool
 	for _, body := range []org.BodyID{"committee", "council"} {
 		complete := 0

@@ -10,7 +10,14 @@ import (
 
 func TestVoteOpensUnderCurrentRule(t *testing.T) { // [T5]
 	type rules = map[roster.RuleID]roster.Rule
-	general := roster.Rule{ID: "general", Version: 1, Name: "Quy chế", Source: "12/2026/QĐ-UBND", Base: roster.VoteBaseAllMembers, Need: roster.Fraction{Num: 1, Den: 2, More: true}}
+	general := roster.Rule{
+		ID:      "general",
+		Version: 1,
+		Name:    "Quy chế",
+		Source:  "12/2026/QĐ-UBND",
+		Base:    roster.VoteBaseAllMembers,
+		Need:    roster.Fraction{Num: 1, Den: 2, More: true},
+	}
 	amended, special := general, general
 	amended.Version = 2
 	special.ID = "special"
@@ -27,13 +34,23 @@ func TestVoteOpensUnderCurrentRule(t *testing.T) { // [T5]
 		"several":        {builtin, poll.RuleFromRoster(general), nil, rules{"general": general, "special": special}},
 		"default chosen": {builtin, builtin, rules{"special": special}, rules{"special": special}},
 		"other majority": {present, present, nil, rules{"general": general}},
-		"amended":        {poll.RuleFromRoster(general), poll.RuleFromRoster(amended), rules{"general": general}, rules{"general": amended}},
-		"removed":        {poll.RuleFromRoster(general), poll.RuleFromRoster(general), rules{"general": general}, nil},
+		"amended": {
+			poll.RuleFromRoster(general),
+			poll.RuleFromRoster(amended),
+			rules{"general": general},
+			rules{"general": amended},
+		},
+		"removed": {poll.RuleFromRoster(general), poll.RuleFromRoster(general), rules{"general": general}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newOpenMeeting(t).state
 			do := func(current rules, command meeting.Command) {
-				events, err := meeting.Decide(s, meeting.Actor{Person: chair, Roster: roster.State{VotingRules: current}}, command, meetingStartTime)
+				events, err := meeting.Decide(
+					s,
+					meeting.Actor{Person: chair, Roster: roster.State{VotingRules: current}},
+					command,
+					meetingStartTime,
+				)
 				if err != nil {
 					t.Fatal(err)
 				}

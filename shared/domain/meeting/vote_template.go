@@ -27,12 +27,30 @@ func VoteTemplates() []VotePlan {
 		return r
 	}
 	approve := func(template string, mode poll.Mode, answers string, r poll.Rule) VotePlan {
-		return VotePlan{Kind: Adoption, Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
-			Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(answers, mode != poll.Secret), AllowChanges: mode != poll.Secret, Rule: r}}
+		return VotePlan{
+			Kind:           Adoption,
+			Template:       template,
+			Electors:       Members,
+			AllowLate:      true,
+			WaitForOffline: true,
+			Poll: poll.Poll{
+				Method:       poll.Approve,
+				Mode:         mode,
+				Options:      poll.StandardAnswers(answers, mode != poll.Secret),
+				AllowChanges: mode != poll.Secret,
+				Rule:         r,
+			},
+		}
 	}
 	handled := func(template string, kind VoteKind, method poll.Method, mode poll.Mode, r poll.Rule) VotePlan {
-		return VotePlan{Kind: kind, Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
-			Poll: poll.Poll{Method: method, Mode: mode, AllowChanges: mode != poll.Secret, Rule: r}}
+		return VotePlan{
+			Kind:           kind,
+			Template:       template,
+			Electors:       Members,
+			AllowLate:      true,
+			WaitForOffline: true,
+			Poll:           poll.Poll{Method: method, Mode: mode, AllowChanges: mode != poll.Secret, Rule: r},
+		}
 	}
 	thirds := rule(poll.RuleSetCommittee)
 	thirds.Set = poll.RuleSetCustom

@@ -43,7 +43,11 @@ func BenchmarkVoteWith1000Members(b *testing.B) {
 	for b.Loop() {
 		again := *w
 		for i := range 1000 {
-			again.mustDo(b, meeting.PersonID(fmt.Sprintf("m%04d", i)), meeting.CastVote{Item: "alpha", Vote: liveResultsVoteID, Ballot: ballotFor(i % 3)})
+			again.mustDo(b, meeting.PersonID(fmt.Sprintf("m%04d", i)), meeting.CastVote{
+				Item:   "alpha",
+				Vote:   liveResultsVoteID,
+				Ballot: ballotFor(i % 3),
+			})
 		}
 		again.mustDo(b, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
 		again.mustDo(b, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})

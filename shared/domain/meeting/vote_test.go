@@ -194,7 +194,11 @@ func TestVoteIsUndecidedIfMoreBallotsThanIssued(t *testing.T) {
 	w := newMeetingWithOpenVote(t, secretVoteID)
 	w.mustDo(t, chair, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: secretVoteID})
-	w.doAsServer(t, meeting.CountVote{Item: "alpha", Vote: secretVoteID, List: []poll.ListedBallot{{Token: [32]byte{1}, Marks: []int{0}}, {Token: [32]byte{2}, Marks: []int{0}}}})
+	w.doAsServer(t, meeting.CountVote{
+		Item: "alpha",
+		Vote: secretVoteID,
+		List: []poll.ListedBallot{{Token: [32]byte{1}, Marks: []int{0}}, {Token: [32]byte{2}, Marks: []int{0}}},
+	})
 	if r := w.state.Sealed["alpha"].Votes[secretVoteID].Result; r.Reason != poll.TooManyBallots || r.Verdict != poll.Undecided {
 		t.Errorf("%+v", r)
 	}
@@ -202,7 +206,10 @@ func TestVoteIsUndecidedIfMoreBallotsThanIssued(t *testing.T) {
 
 func TestServerCommandsAreRefusedFromPeople(t *testing.T) {
 	w := newMeetingWithOpenVote(t, secretVoteID)
-	for _, c := range []meeting.Command{meeting.EndVote{Item: "alpha", Vote: secretVoteID, Full: true}, meeting.CountVote{Item: "alpha", Vote: secretVoteID}} {
+	for _, c := range []meeting.Command{
+		meeting.EndVote{Item: "alpha", Vote: secretVoteID, Full: true},
+		meeting.CountVote{Item: "alpha", Vote: secretVoteID},
+	} {
 		for _, who := range allPeople {
 			if _, err := meeting.Decide(w.state, actor(who), c, w.now); err == nil {
 				t.Errorf("%s by %s", c.Kind(), who)
@@ -266,9 +273,14 @@ func TestOneVoteAtATime(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveResultsVoteID)
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "gamma", Vote: "other", Plan: newVotePlan(poll.NamesShownLive)})
 	for _, c := range []meeting.Command{
-		meeting.OpenVote{Item: "alpha", Vote: hiddenVoteID}, meeting.PoseVote{Item: "alpha", Vote: hiddenVoteID}, meeting.OpenVote{Item: "alpha", Vote: advanceVoteID},
-		meeting.SetItemState{Item: "gamma", To: meeting.Running}, meeting.SetItemState{Item: "alpha", To: meeting.Done},
-		meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Rút"}, meeting.EndSitting{}, meeting.Close{},
+		meeting.OpenVote{Item: "alpha", Vote: hiddenVoteID},
+		meeting.PoseVote{Item: "alpha", Vote: hiddenVoteID},
+		meeting.OpenVote{Item: "alpha", Vote: advanceVoteID},
+		meeting.SetItemState{Item: "gamma", To: meeting.Running},
+		meeting.SetItemState{Item: "alpha", To: meeting.Done},
+		meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Rút"},
+		meeting.EndSitting{},
+		meeting.Close{},
 	} {
 		if _, err := w.do(chair, c); refusalCode(err) != meeting.InUse {
 			t.Errorf("%s while a vote is open: %v", c.Kind(), err)
@@ -333,7 +345,11 @@ func TestBallotCastingPermissions(t *testing.T) {
 	if got := try(member, yes); got != meeting.IDAlreadyUsed {
 		t.Errorf("changed where the plan does not allow it: %q", got)
 	}
-	if events, err := w.do(member, meeting.CastVote{Item: "alpha", Vote: liveResultsVoteID, Ballot: ballotFor(1)}); err != nil || len(events) > 0 {
+	if events, err := w.do(member, meeting.CastVote{
+		Item:   "alpha",
+		Vote:   liveResultsVoteID,
+		Ballot: ballotFor(1),
+	}); err != nil || len(events) > 0 {
 		t.Errorf("the same ballot again: %v, %v", events, err)
 	}
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
@@ -390,7 +406,9 @@ func TestVoteInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := newMeetingWithOpenVote(t, rapid.SampledFrom([]meeting.VoteID{liveResultsVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "vote"))
 		for range rapid.IntRange(1, 40).Draw(rt, "commands") {
-			c := rapid.SampledFrom(sampleVoteCommands(rapid.SampledFrom([]meeting.VoteID{liveResultsVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "of"))).Draw(rt, "command")
+			c := rapid.SampledFrom(sampleVoteCommands(
+				rapid.SampledFrom([]meeting.VoteID{liveResultsVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "of"),
+			)).Draw(rt, "command")
 			if b, ok := c.(meeting.CastVote); ok {
 				b.Ballot = ballotFor(rapid.IntRange(0, 2).Draw(rt, "mark"))
 				c = b
@@ -430,7 +448,11 @@ func TestVoteRecordIsFrozenAtTally(t *testing.T) {
 	w.castVote(t, chair, liveResultsVoteID, 0)
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
 	r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Record
-	if r.Presiding != chair || r.Secretary != secondSecretary || r.Title != w.state.Title || r.Item != w.state.ItemDetails("alpha").Title || r.Number != w.state.ItemNumber("alpha") {
+	if r.Presiding != chair ||
+		r.Secretary != secondSecretary ||
+		r.Title != w.state.Title ||
+		r.Item != w.state.ItemDetails("alpha").Title ||
+		r.Number != w.state.ItemNumber("alpha") {
 		t.Fatalf("%+v", r)
 	}
 	renamed := was

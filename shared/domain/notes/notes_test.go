@@ -132,7 +132,9 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 		wish meeting.Command
 		code meeting.Code
 	}{
-		"no ink": {far, meeting.Invalid}, "odd item": {addStrokeCommand("a/b", "d", "s"), meeting.Invalid}, "no document": {addStrokeCommand("i", "", "s"), meeting.Invalid},
+		"no ink":              {far, meeting.Invalid},
+		"odd item":            {addStrokeCommand("a/b", "d", "s"), meeting.Invalid},
+		"no document":         {addStrokeCommand("i", "", "s"), meeting.Invalid},
 		"what is the chair's": {meeting.LockLayer{Item: "i", Document: "d", On: true}, meeting.UnknownKind},
 		"another command":     {meeting.Publish{}, meeting.UnknownKind},
 	} {

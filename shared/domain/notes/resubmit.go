@@ -30,12 +30,19 @@ func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command)
 	places, marks := earlier.savedPositions()
 	for _, k := range marks {
 		if !s.IsBookmarked(k.layerID(), k.Version, k.Page) {
-			out = append(out, meeting.BookmarkPage{Item: k.Item, PageRef: meeting.PageRef{Document: k.Document, Version: k.Version, Page: k.Page}, On: true})
+			out = append(out, meeting.BookmarkPage{
+				Item:    k.Item,
+				PageRef: meeting.PageRef{Document: k.Document, Version: k.Version, Page: k.Page},
+				On:      true,
+			})
 		}
 	}
 	for _, k := range places {
 		if _, there := s.ReadingPosition(k.layerID()); !there {
-			out = append(out, meeting.SaveReadingPosition{Item: k.Item, PageRef: meeting.PageRef{Document: k.Document, Version: k.Version, Page: k.Page}})
+			out = append(out, meeting.SaveReadingPosition{
+				Item:    k.Item,
+				PageRef: meeting.PageRef{Document: k.Document, Version: k.Version, Page: k.Page},
+			})
 		}
 	}
 	return out

@@ -141,7 +141,9 @@ func (r Remark) HasMarksOn(t Target) bool {
 
 // AppendRemark returns the remarks with one more. A return removes the marks of the document's previous return.
 func AppendRemark(all []Remark, r Remark) []Remark {
-	return append(slices.DeleteFunc(slices.Clone(all), func(o Remark) bool { return r.Purpose == ReturnReason && o.HasMarksOn(r.Target) }), r)
+	return append(slices.DeleteFunc(slices.Clone(all), func(o Remark) bool {
+		return r.Purpose == ReturnReason && o.HasMarksOn(r.Target)
+	}), r)
 }
 
 // MarksSize returns the bytes of the strokes in a JSON array.

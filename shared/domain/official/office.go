@@ -95,8 +95,13 @@ func (o Office) Propose(s org.State) org.Change {
 // shortNames returns the names under which a staff list may have brought in a proposed unit.
 func (o Office) shortNames(id org.UnitID) (out []string) {
 	names := map[org.UnitID][]string{CommitteeUnit: {"UBND", "Ủy ban nhân dân"}, CouncilUnit: {"HĐND", "Hội đồng nhân dân"},
-		OfficeUnit:        {"Văn phòng HĐND và UBND", "Văn phòng HĐND-UBND", "Văn phòng UBND", "Văn phòng"},
-		CouncilOfficeUnit: {"Văn phòng Đoàn ĐBQH và HĐND", "Văn phòng Đoàn đại biểu Quốc hội và HĐND", "Văn phòng Đoàn ĐBQH-HĐND", "Văn phòng HĐND"}}
+		OfficeUnit: {"Văn phòng HĐND và UBND", "Văn phòng HĐND-UBND", "Văn phòng UBND", "Văn phòng"},
+		CouncilOfficeUnit: {
+			"Văn phòng Đoàn ĐBQH và HĐND",
+			"Văn phòng Đoàn đại biểu Quốc hội và HĐND",
+			"Văn phòng Đoàn ĐBQH-HĐND",
+			"Văn phòng HĐND",
+		}}
 	for _, name := range names[id] {
 		out = append(out, name+" "+o.Level.Noun()+" "+o.Place, name+" "+o.Level.Noun(), name)
 	}
@@ -129,9 +134,17 @@ func (o Office) committeeDefaults(b org.Body, office, council org.UnitID) map[or
 	members := org.Recipient{Body: b.ID}
 	invited := org.Recipient{Participants: true}
 	return defaults(map[Kind]org.Issuing{
-		Minutes:        issuing(b.Unit, "BB-UBND", "", nil, members, invited),
-		Notice:         issuing(b.Unit, "TB-UBND", o.HeadOfOffice, byOrder, members, invited, org.Recipient{Unit: office}),
-		Resolution:     issuing(b.Unit, "NQ-UBND", o.Chairman, forCommittee, org.Recipient{Unit: council, Note: "để báo cáo"}, members, invited),
+		Minutes: issuing(b.Unit, "BB-UBND", "", nil, members, invited),
+		Notice:  issuing(b.Unit, "TB-UBND", o.HeadOfOffice, byOrder, members, invited, org.Recipient{Unit: office}),
+		Resolution: issuing(
+			b.Unit,
+			"NQ-UBND",
+			o.Chairman,
+			forCommittee,
+			org.Recipient{Unit: council, Note: "để báo cáo"},
+			members,
+			invited,
+		),
 		AttendanceList: issuing(b.Unit, "", "", nil),
 		Invitation:     issuing(b.Unit, "GM-UBND", o.HeadOfOffice, byOrder, invited),
 		OpinionSummary: issuing(office, "BC-VP", o.HeadOfOffice, []org.CapacityLine{head}, members),
@@ -151,9 +164,17 @@ func (o Office) councilDefaults(b org.Body, office, committee org.UnitID) map[or
 	members := org.Recipient{Body: b.ID}
 	invited := org.Recipient{Participants: true}
 	return defaults(map[Kind]org.Issuing{
-		Minutes:        issuing(b.Unit, "BB-HĐND", "", nil, members, invited),
-		Notice:         issuing(b.Unit, "TB-HĐND", o.CouncilChairman, forStanding, members, invited, org.Recipient{Unit: office}),
-		Resolution:     issuing(b.Unit, "NQ-HĐND", o.CouncilChairman, []org.CapacityLine{chairman}, org.Recipient{Unit: committee}, members, invited),
+		Minutes: issuing(b.Unit, "BB-HĐND", "", nil, members, invited),
+		Notice:  issuing(b.Unit, "TB-HĐND", o.CouncilChairman, forStanding, members, invited, org.Recipient{Unit: office}),
+		Resolution: issuing(
+			b.Unit,
+			"NQ-HĐND",
+			o.CouncilChairman,
+			[]org.CapacityLine{chairman},
+			org.Recipient{Unit: committee},
+			members,
+			invited,
+		),
 		AttendanceList: issuing(b.Unit, "", "", nil),
 		Invitation:     issuing(b.Unit, "GM-HĐND", o.CouncilChairman, forStanding, invited),
 		OpinionSummary: issuing(b.Unit, "BC-HĐND", o.CouncilChairman, forStanding, members),

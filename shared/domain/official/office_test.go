@@ -41,7 +41,12 @@ func TestProposedIssuersAndSigners(t *testing.T) {
 		{Ward, "", Notice, "{[] [ỦY BAN NHÂN DÂN PHƯỜNG TÂN MINH] Tân Minh} TB-UBND head [TL. CHỦ TỊCH CHÁNH VĂN PHÒNG]"},
 		{Commune, CouncilBody, Resolution, "{[] [HỘI ĐỒNG NHÂN DÂN XÃ TÂN MINH] Tân Minh} NQ-HĐND council [CHỦ TỊCH]"},
 		{Commune, CouncilBody, Minutes, "{[] [HỘI ĐỒNG NHÂN DÂN XÃ TÂN MINH] Tân Minh} BB-HĐND  []"},
-		{City, CommitteeBody, Resolution, "{[] [ỦY BAN NHÂN DÂN THÀNH PHỐ TÂN MINH] Tân Minh} NQ-UBND chairman [TM. ỦY BAN NHÂN DÂN CHỦ TỊCH]"},
+		{
+			City,
+			CommitteeBody,
+			Resolution,
+			"{[] [ỦY BAN NHÂN DÂN THÀNH PHỐ TÂN MINH] Tân Minh} NQ-UBND chairman [TM. ỦY BAN NHÂN DÂN CHỦ TỊCH]",
+		},
 		{Province, CommitteeBody, OpinionSummary, "{[UBND TỈNH TÂN MINH] [VĂN PHÒNG] Tân Minh} BC-VP head [CHÁNH VĂN PHÒNG]"},
 	} {
 		s := confirm(t, org.State{}, Office{c.level, "Tân Minh", "chairman", "council", "head"})
@@ -86,8 +91,18 @@ func TestChairmanReceivesWhatIsAddressedToTheirBodysUnit(t *testing.T) { // [O9]
 }
 
 func TestProposalReusesBothOfficesOfACity(t *testing.T) {
-	for _, name := range []string{"Văn phòng Đoàn ĐBQH và HĐND", "Văn phòng Đoàn đại biểu Quốc hội và Hội đồng nhân dân thành phố", "Văn phòng HĐND"} {
-		s := org.State{Units: map[org.UnitID]org.Unit{"u": {ID: "u", Name: "UBND thành phố"}, "v": {ID: "v", Parent: "u", Name: "Văn phòng"}, "w": {ID: "w", Name: name}}}
+	for _, name := range []string{
+		"Văn phòng Đoàn ĐBQH và HĐND",
+		"Văn phòng Đoàn đại biểu Quốc hội và Hội đồng nhân dân thành phố",
+		"Văn phòng HĐND",
+	} {
+		s := org.State{
+			Units: map[org.UnitID]org.Unit{
+				"u": {ID: "u", Name: "UBND thành phố"},
+				"v": {ID: "v", Parent: "u", Name: "Văn phòng"},
+				"w": {ID: "w", Name: name},
+			},
+		}
 		s = confirm(t, s, Office{Level: City, Place: "Hải Lam"})
 		if len(s.Units) != 4 || !s.Units["v"].IsIssuer() || !s.Units["w"].IsIssuer() {
 			t.Errorf("%s: got %+v", name, s.Units)

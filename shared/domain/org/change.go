@@ -135,7 +135,11 @@ func (s State) normalize(c Change) (out Change, err error) {
 func (s State) titlesGivenAUnit(c Change) (out []Position) {
 	for _, p := range c.Positions {
 		out = append(out, filter(s.PositionsOf(p.Person), func(old Position) bool {
-			return p.Unit != "" && old.Unit == "" && old.Title == p.Title && old.Overlaps(p.Period) && !slices.Contains(c.RemovedPositions, old)
+			return p.Unit != "" &&
+				old.Unit == "" &&
+				old.Title == p.Title &&
+				old.Overlaps(p.Period) &&
+				!slices.Contains(c.RemovedPositions, old)
 		})...)
 	}
 	return out

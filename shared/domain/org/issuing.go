@@ -44,7 +44,14 @@ const (
 	Acting          Authority = "acting"           // Q., the acting head
 )
 
-var authorityPrefixes = map[Authority]string{OwnOffice: "", OnBehalfOf: "TM. ", AsDeputy: "KT. ", ByOrder: "TL. ", ByAuthorization: "TUQ. ", Acting: "Q. "}
+var authorityPrefixes = map[Authority]string{
+	OwnOffice:       "",
+	OnBehalfOf:      "TM. ",
+	AsDeputy:        "KT. ",
+	ByOrder:         "TL. ",
+	ByAuthorization: "TUQ. ",
+	Acting:          "Q. ",
+}
 
 // CapacityLine is one line above a signature, such as "TL. CHỦ TỊCH".
 type CapacityLine struct {

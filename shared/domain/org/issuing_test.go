@@ -10,10 +10,23 @@ import (
 func issuingOffice(t *testing.T) State {
 	t.Helper()
 	change, err := Decide(State{}, Scope{Everything: true}, Change{
-		Units: []Unit{{ID: "top", Name: "UBND xã", Admins: []PersonID{"head"}, Letterhead: Letterhead{Name: []string{" Ủy ban  nhân dân"}, Place: "Tân Minh"}},
-			{ID: "office", Parent: "top", Name: "Văn phòng"}},
-		Bodies: []Body{{ID: "council", Name: "HĐND"}, {ID: "committee", Name: "UBND", IssuesForOtherMeetings: true,
-			Documents: map[DocumentKind]Issuing{"notice": {Issuer: "top", Symbol: " TB-UBND ", Recipients: []Recipient{{Unit: "office"}, {Body: "council"}}}}}},
+		Units: []Unit{
+			{
+				ID:         "top",
+				Name:       "UBND xã",
+				Admins:     []PersonID{"head"},
+				Letterhead: Letterhead{Name: []string{" Ủy ban  nhân dân"}, Place: "Tân Minh"},
+			},
+			{ID: "office", Parent: "top", Name: "Văn phòng"},
+		},
+		Bodies: []Body{{ID: "council", Name: "HĐND"}, {
+			ID:                     "committee",
+			Name:                   "UBND",
+			IssuesForOtherMeetings: true,
+			Documents: map[DocumentKind]Issuing{
+				"notice": {Issuer: "top", Symbol: " TB-UBND ", Recipients: []Recipient{{Unit: "office"}, {Body: "council"}}},
+			},
+		}},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -38,11 +51,19 @@ func TestNormalizeIssuing(t *testing.T) {
 	byOrder := CapacityLine{ByOrder, "Chủ tịch"}
 	signed := func(lines ...CapacityLine) Issuing { return Issuing{Signer: "a", Capacity: lines} }
 	for want, values := range map[string][]Issuing{
-		"<nil>":                   {{}, signed(own), signed(byOrder, CapacityLine{AsDeputy, "Chánh Văn phòng"}, own), signed(CapacityLine{Acting, "Chủ tịch"})},
+		"<nil>": {
+			{},
+			signed(own),
+			signed(byOrder, CapacityLine{AsDeputy, "Chánh Văn phòng"}, own),
+			signed(CapacityLine{Acting, "Chủ tịch"}),
+		},
 		"invalid: issuing.symbol": {{Symbol: strings.Repeat("A", MaxSymbol+1)}},
 		"invalid: issuing.capacity": {signed(), {Capacity: []CapacityLine{own}}, signed(byOrder), signed(own, own), signed(CapacityLine{}),
 			signed(byOrder, byOrder, byOrder, own), signed(CapacityLine{"other", "x"}, own)},
-		"invalid: issuing.recipients":  {{Recipients: []Recipient{{Note: "x"}}}, {Recipients: []Recipient{{Person: "a", Participants: true}}}},
+		"invalid: issuing.recipients": {
+			{Recipients: []Recipient{{Note: "x"}}},
+			{Recipients: []Recipient{{Person: "a", Participants: true}}},
+		},
 		"too_many: issuing.recipients": {{Recipients: slices.Repeat([]Recipient{{Person: "a"}}, MaxRecipients+1)}},
 	} {
 		for _, value := range values {
@@ -92,7 +113,11 @@ func TestIssuerName(t *testing.T) {
 		Units:  map[UnitID]Unit{"top": {ID: "top", Name: "UBND xã An Bình"}, "office": {ID: "office", Name: "Văn phòng HĐND và UBND"}},
 		Bodies: map[BodyID]Body{"committee": {ID: "committee", Name: "Ủy ban nhân dân xã An Bình", Unit: "top"}},
 	}
-	for issuer, want := range map[UnitID]string{"top": "Ủy ban nhân dân xã An Bình", "removed": "Ủy ban nhân dân xã An Bình", "office": "Văn phòng HĐND và UBND"} {
+	for issuer, want := range map[UnitID]string{
+		"top":     "Ủy ban nhân dân xã An Bình",
+		"removed": "Ủy ban nhân dân xã An Bình",
+		"office":  "Văn phòng HĐND và UBND",
+	} {
 		if got := s.IssuerName("committee", issuer); got != want {
 			t.Errorf("%s: %q, want %q", issuer, got, want)
 		}

@@ -91,7 +91,8 @@ func TitleWithUnit(title, unit string) string {
 	if name := withoutLocality(unitKey); !namesDepartment && len(name) > 2 && has(name[len(name)-2:]...) {
 		return title // as in "Chỉ huy trưởng Quân sự" of "Ban Chỉ huy Quân sự xã"
 	}
-	namesCouncil := has("hội", "đồng", "nhân", "dân") && !isLocality(unitKey)                                           // "Đại biểu HĐND" may continue with "xã Tân Lập"
+	// "Đại biểu HĐND" may continue with "xã Tân Lập"
+	namesCouncil := has("hội", "đồng", "nhân", "dân") && !isLocality(unitKey)
 	if namesDepartment || namesCouncil || slices.ContainsFunc(unitNouns, func(noun string) bool { return has(noun) }) { // another unit
 		return title + ", " + unit
 	}
@@ -230,7 +231,9 @@ func (s State) succeed(ended []Position, next Position, today Date) Change {
 	c := Change{RemovedPositions: ended}
 	if len(ended) == 1 {
 		old := ended[0]
-		if (old.Unit == "" || old.Unit == next.Unit) && (old.Title == "" || NameKey(old.Title) == NameKey(next.Title)) && old.From != today {
+		if (old.Unit == "" || old.Unit == next.Unit) &&
+			(old.Title == "" || NameKey(old.Title) == NameKey(next.Title)) &&
+			old.From != today {
 			next.Period = old.Period
 			next.Main = old.Main
 			return Change{RemovedPositions: ended, Positions: []Position{next}}

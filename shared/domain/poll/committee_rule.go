@@ -5,9 +5,20 @@ import "phonghop/shared/domain/roster"
 // RuleFromRoster converts a committee's custom rule to the Rule type that a vote stores. In an election, an option must
 // reach the rule's required majority. Among the options that do, those with the most votes win.
 func RuleFromRoster(r roster.Rule) Rule {
-	return Rule{Set: string(r.ID), Version: r.Version, Source: r.Name + " (" + r.Source + ")", Date: r.Date, Confirmed: true,
-		Base: MajorityBase(r.Base), Need: RequiredFraction(r.Need), Quorum: RequiredFraction(r.Quorum), Tie: TieRule(r.Tie), StandIns: r.StandIns,
-		RecusedLeaveBase: r.RecusedLeaveBase, SilenceIsConsent: r.SilenceIsConsent}
+	return Rule{
+		Set:              string(r.ID),
+		Version:          r.Version,
+		Source:           r.Name + " (" + r.Source + ")",
+		Date:             r.Date,
+		Confirmed:        true,
+		Base:             MajorityBase(r.Base),
+		Need:             RequiredFraction(r.Need),
+		Quorum:           RequiredFraction(r.Quorum),
+		Tie:              TieRule(r.Tie),
+		StandIns:         r.StandIns,
+		RecusedLeaveBase: r.RecusedLeaveBase,
+		SilenceIsConsent: r.SilenceIsConsent,
+	}
 }
 
 // SittingQuorumRule returns the rule that defines the quorum of a sitting. It is the newest of customRules that

@@ -117,7 +117,8 @@ func (b Ballot) Equal(c Ballot) bool { return b.Remark == c.Remark && slices.Equ
 
 // Equal reports whether two polls are the same.
 func (p Poll) Equal(q Poll) bool {
-	return p.Method == q.Method && p.Mode == q.Mode && p.MaxChoices == q.MaxChoices && p.AllowRemarks == q.AllowRemarks && p.AllowChanges == q.AllowChanges &&
+	return p.Method == q.Method && p.Mode == q.Mode && p.MaxChoices == q.MaxChoices && p.AllowRemarks == q.AllowRemarks &&
+		p.AllowChanges == q.AllowChanges &&
 		slices.Equal(p.Options, q.Options) && slices.Equal(p.Grades, q.Grades) && p.Rule.Equal(q.Rule)
 }
 

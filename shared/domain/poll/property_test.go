@@ -233,9 +233,20 @@ func TestInvalidBallotsAreRefused(t *testing.T) {
 		return out
 	}
 	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
-	approve := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: own}
+	approve := poll.Poll{
+		Method:  poll.Approve,
+		Mode:    poll.NamesShownLive,
+		Options: poll.StandardAnswers(poll.AnswerSetOpinion, true),
+		Rule:    own,
+	}
 	some := poll.Poll{Method: poll.ChooseMany, Mode: poll.NamesShownLive, Options: option(5), MaxChoices: 2, Rule: own}
-	grade := poll.Poll{Method: poll.Grade, Mode: poll.NamesShownLive, Options: option(2), Grades: poll.ConfidenceGrades(), Rule: poll.Rule{Set: poll.RuleSetCustom}}
+	grade := poll.Poll{
+		Method:  poll.Grade,
+		Mode:    poll.NamesShownLive,
+		Options: option(2),
+		Grades:  poll.ConfidenceGrades(),
+		Rule:    poll.Rule{Set: poll.RuleSetCustom},
+	}
 	for _, c := range []struct {
 		p     poll.Poll
 		b     poll.Ballot
@@ -291,18 +302,21 @@ func TestInvalidPollsAreRefused(t *testing.T) {
 			p.Mode = poll.Secret
 			p.AllowChanges = true
 		},
-		"asked remark": func(p *poll.Poll) { p.Mode = poll.Secret; p.Options[0].Remark = true },
-		"no rule":      func(p *poll.Poll) { p.Rule = poll.Rule{} },
-		"no base":      func(p *poll.Poll) { p.Rule.Base = "" },
-		"odd base":     func(p *poll.Poll) { p.Rule.Base = "wishes" },
-		"3 halves":     func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 3, Den: 2} },
-		"more than 1":  func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 1, Den: 1, More: true} },
-		"zero of":      func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 1} },
-		"negative":     func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: -1, Den: 2} },
-		"huge":         func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 1, Den: 1 << 40} },
-		"quorum":       func(p *poll.Poll) { p.Rule.Quorum = poll.RequiredFraction{More: true} },
-		"tie":          func(p *poll.Poll) { p.Rule.Tie = "coin" },
-		"seats":        func(p *poll.Poll) { p.Rule.Seats = 2 },
+		"asked remark": func(p *poll.Poll) {
+			p.Mode = poll.Secret
+			p.Options[0].Remark = true
+		},
+		"no rule":     func(p *poll.Poll) { p.Rule = poll.Rule{} },
+		"no base":     func(p *poll.Poll) { p.Rule.Base = "" },
+		"odd base":    func(p *poll.Poll) { p.Rule.Base = "wishes" },
+		"3 halves":    func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 3, Den: 2} },
+		"more than 1": func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 1, Den: 1, More: true} },
+		"zero of":     func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 1} },
+		"negative":    func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: -1, Den: 2} },
+		"huge":        func(p *poll.Poll) { p.Rule.Need = poll.RequiredFraction{Num: 1, Den: 1 << 40} },
+		"quorum":      func(p *poll.Poll) { p.Rule.Quorum = poll.RequiredFraction{More: true} },
+		"tie":         func(p *poll.Poll) { p.Rule.Tie = "coin" },
+		"seats":       func(p *poll.Poll) { p.Rule.Seats = 2 },
 		"marks": func(p *poll.Poll) {
 			p.Rule.Thresholds = []poll.GradeThreshold{{Key: "x", Share: poll.RequiredFraction{Num: 1, Den: 2}}}
 		},
@@ -323,7 +337,10 @@ func TestInvalidPollsAreRefused(t *testing.T) {
 
 // Tally must accept arbitrary ballots, such as those from a corrupt file.
 func FuzzTally(f *testing.F) {
-	f.Add([]byte(`{"method":"grade","options":[{},{}],"grades":[{}]}`), []byte(`{"Named":{"a":{"marks":[9,-4]}},"Secret":[{"marks":null}]}`))
+	f.Add(
+		[]byte(`{"method":"grade","options":[{},{}],"grades":[{}]}`),
+		[]byte(`{"Named":{"a":{"marks":[9,-4]}},"Secret":[{"marks":null}]}`),
+	)
 	f.Fuzz(func(t *testing.T, of, with []byte) {
 		var p poll.Poll
 		var v poll.Votes

@@ -103,7 +103,8 @@ type Rule struct {
 
 // Equal reports whether two rules are the same.
 func (r Rule) Equal(q Rule) bool {
-	return r.Set == q.Set && r.Source == q.Source && r.Date == q.Date && r.Confirmed == q.Confirmed && r.Version == q.Version && r.StandIns == q.StandIns && r.Base == q.Base &&
+	return r.Set == q.Set && r.Source == q.Source && r.Date == q.Date && r.Confirmed == q.Confirmed &&
+		r.Version == q.Version && r.StandIns == q.StandIns && r.Base == q.Base &&
 		r.Need == q.Need && r.Plurality == q.Plurality && r.Seats == q.Seats && r.Quorum == q.Quorum && r.Tie == q.Tie &&
 		r.WithoutBody == q.WithoutBody &&
 		r.RecusedLeaveBase == q.RecusedLeaveBase && r.SilenceIsConsent == q.SilenceIsConsent && slices.Equal(r.Thresholds, q.Thresholds)
@@ -193,7 +194,15 @@ func BuiltinRules() []Rule {
 	half := RequiredFraction{Num: 1, Den: 2, More: true}
 	thirds := RequiredFraction{Num: 2, Den: 3}
 	return []Rule{
-		{Set: RuleSetCommittee, Source: law, Date: "2025-06-16", Base: OfMembers, Need: half, Quorum: thirds, Tie: TieChairmanDecides},
+		{
+			Set:    RuleSetCommittee,
+			Source: law,
+			Date:   "2025-06-16",
+			Base:   OfMembers,
+			Need:   half,
+			Quorum: thirds,
+			Tie:    TieChairmanDecides,
+		},
 		{Set: RuleSetMajorityOfPresent, Base: OfPresent, Need: half},
 		{Set: RuleSetCouncil, Source: law, Date: "2025-06-16", Base: OfMembers, Need: half, Quorum: thirds},
 		{Set: RuleSetDeputyRemoval, Source: law, Date: "2025-06-16", Base: OfMembers, Need: thirds, Quorum: thirds},

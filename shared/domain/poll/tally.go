@@ -212,14 +212,24 @@ type Result struct {
 // Equal reports whether two results are the same.
 func (r Result) Equal(q Result) bool {
 	same := slices.EqualFunc(r.Options, q.Options, func(a, b OptionResult) bool {
-		return a.Count == b.Count && slices.Equal(a.Grades, b.Grades) && a.Reached == b.Reached && a.Won == b.Won && a.Tied == b.Tied && a.Mark == b.Mark
+		return a.Count == b.Count &&
+			slices.Equal(a.Grades, b.Grades) &&
+			a.Reached == b.Reached &&
+			a.Won == b.Won &&
+			a.Tied == b.Tied &&
+			a.Mark == b.Mark
 	})
 	same = same && slices.Equal(r.SilentConsent, q.SilentConsent)
 	numbers := func(r Result) [17]int {
 		return [17]int{r.Members, r.Present, r.Voters, r.NonMembers, r.Cast, r.NotVoted, r.Absent, r.InvalidBallots, r.IssuedBallots,
 			r.BlankBallots, r.For, r.Against, r.Neutral, r.Base, r.Needed, r.Quorum, len(r.Options)}
 	}
-	return same && r.Rule.Equal(q.Rule) && numbers(r) == numbers(q) && r.Verdict == q.Verdict && r.Reason == q.Reason && r.NeedsConfirmation == q.NeedsConfirmation
+	return same &&
+		r.Rule.Equal(q.Rule) &&
+		numbers(r) == numbers(q) &&
+		r.Verdict == q.Verdict &&
+		r.Reason == q.Reason &&
+		r.NeedsConfirmation == q.NeedsConfirmation
 }
 
 // ValidBallots returns the number of ballots that are neither invalid nor blank.
@@ -244,8 +254,12 @@ func (r Result) HasSameOutcome(q Result) bool {
 // order of the ballots does not matter. The caller must first validate the poll with Normalize.
 func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 	r := Result{
-		Rule: p.Rule, Members: len(roll.Members), Present: roll.CountMembersPresent(),
-		Voters: len(roll.Voters), NonMembers: roll.countNonMembers(), Options: make([]OptionResult, len(p.Options)),
+		Rule:       p.Rule,
+		Members:    len(roll.Members),
+		Present:    roll.CountMembersPresent(),
+		Voters:     len(roll.Voters),
+		NonMembers: roll.countNonMembers(),
+		Options:    make([]OptionResult, len(p.Options)),
 	}
 	if p.Method == Grade {
 		for i := range r.Options {

@@ -45,7 +45,12 @@ func builtinRule(t testingT, name string) poll.Rule {
 
 func approvalPoll(t testingT, set string, mode poll.Mode) poll.Poll {
 	t.Helper()
-	p, field := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: builtinRule(t, set)}.Normalize()
+	p, field := poll.Poll{
+		Method:  poll.Approve,
+		Mode:    mode,
+		Options: poll.StandardAnswers(poll.AnswerSetLaw, false),
+		Rule:    builtinRule(t, set),
+	}.Normalize()
 	if field != "" {
 		t.Fatal("poll: " + field)
 	}
@@ -114,7 +119,11 @@ func TestCommitteeRuleExamples(t *testing.T) {
 		{"three members", 3, 1, "++", 2, poll.Passed, poll.Majority},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive), newVoterRoll(c.members, c.absent), parseVotes(c.votes))
+			r := poll.Tally(
+				approvalPoll(t, poll.RuleSetCommittee, poll.NamesShownLive),
+				newVoterRoll(c.members, c.absent),
+				parseVotes(c.votes),
+			)
 			if r.Verdict != c.verdict || r.Reason != c.reason || r.Needed != c.needed || r.Base != c.members {
 				t.Errorf("%s because of %s, %d of %d needed: %+v", r.Verdict, r.Reason, r.Needed, r.Base, r)
 			}
@@ -165,11 +174,27 @@ func TestShareThresholds(t *testing.T) {
 		of     int
 		needed int
 	}{
-		{half, 0, 1}, {half, 1, 1}, {half, 2, 2}, {half, 3, 2}, {half, 19, 10}, {half, 20, 11}, {half, 1000, 501},
-		{thirds, 0, 0}, {thirds, 1, 1}, {thirds, 2, 2}, {thirds, 3, 2}, {thirds, 4, 3}, {thirds, 19, 13}, {thirds, 20, 14}, {thirds, 21, 14},
+		{half, 0, 1},
+		{half, 1, 1},
+		{half, 2, 2},
+		{half, 3, 2},
+		{half, 19, 10},
+		{half, 20, 11},
+		{half, 1000, 501},
+		{thirds, 0, 0},
+		{thirds, 1, 1},
+		{thirds, 2, 2},
+		{thirds, 3, 2},
+		{thirds, 4, 3},
+		{thirds, 19, 13},
+		{thirds, 20, 14},
+		{thirds, 21, 14},
 		{poll.RequiredFraction{Num: 2, Den: 3, More: true}, 21, 15},
-		{poll.RequiredFraction{Num: 3, Den: 4}, 20, 15}, {poll.RequiredFraction{Num: 3, Den: 4}, 21, 16}, {poll.RequiredFraction{Num: 1, Den: 1}, 7, 7},
-		{poll.RequiredFraction{Num: 1, Den: 3}, 19, 7}, {poll.RequiredFraction{}, 19, 0},
+		{poll.RequiredFraction{Num: 3, Den: 4}, 20, 15},
+		{poll.RequiredFraction{Num: 3, Den: 4}, 21, 16},
+		{poll.RequiredFraction{Num: 1, Den: 1}, 7, 7},
+		{poll.RequiredFraction{Num: 1, Den: 3}, 19, 7},
+		{poll.RequiredFraction{}, 19, 0},
 	} {
 		if got := c.share.MinimumCountOutOf(c.of); got != c.needed {
 			t.Errorf("%+v of %d is %d, want %d", c.share, c.of, got, c.needed)
@@ -239,7 +264,12 @@ func TestBallotOfAbsentSeatIsNotCounted(t *testing.T) {
 // runElection tallies an election in which each option gets the given number of votes.
 func runElection(t *testing.T, seats int, need poll.RequiredFraction, counts ...int) poll.Result {
 	t.Helper()
-	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, MaxChoices: seats, Rule: poll.Rule{Set: poll.RuleSetCustom, Plurality: true, Seats: seats, Need: need}}
+	p := poll.Poll{
+		Method:     poll.ChooseMany,
+		Mode:       poll.Secret,
+		MaxChoices: seats,
+		Rule:       poll.Rule{Set: poll.RuleSetCustom, Plurality: true, Seats: seats, Need: need},
+	}
 	if need != (poll.RequiredFraction{}) {
 		p.Rule.Base = poll.OfMembers
 	}
@@ -294,8 +324,13 @@ func TestElections(t *testing.T) {
 }
 
 func TestVoteOfConfidence(t *testing.T) {
-	p, field := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.RuleSetConfidence),
-		Options: []poll.Option{{Label: "A"}, {Label: "B"}, {Label: "C"}, {Label: "D"}}}.Normalize()
+	p, field := poll.Poll{
+		Method:  poll.Grade,
+		Mode:    poll.Secret,
+		Grades:  poll.ConfidenceGrades(),
+		Rule:    builtinRule(t, poll.RuleSetConfidence),
+		Options: []poll.Option{{Label: "A"}, {Label: "B"}, {Label: "C"}, {Label: "D"}},
+	}.Normalize()
 	if field != "" {
 		t.Fatal(field)
 	}
@@ -355,7 +390,13 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		return p
 	}
 	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
-	graded := clean(poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: people, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.RuleSetConfidence)})
+	graded := clean(poll.Poll{
+		Method:  poll.Grade,
+		Mode:    poll.Secret,
+		Options: people,
+		Grades:  poll.ConfidenceGrades(),
+		Rule:    builtinRule(t, poll.RuleSetConfidence),
+	})
 	one := clean(poll.Poll{Method: poll.ChooseOne, Mode: poll.NamesShownLive, Options: people, Rule: own})
 	some := clean(poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: people, MaxChoices: 2, Rule: own})
 	paper := approvalPoll(t, poll.RuleSetCommittee, poll.Secret)
@@ -409,7 +450,10 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 	}
 	f := grades(9, []int{9, 0, 0}, []int{0, 3, 6})
 	r := poll.Tally(graded, newVoterRoll(20, 2), poll.Votes{Manual: &f})
-	if !slices.Equal(r.Options[1].Grades, []int{0, 3, 6}) || r.Options[0].Mark != "" || r.Options[1].Mark != "removal_vote" || r.Verdict != poll.NonBinding {
+	if !slices.Equal(r.Options[1].Grades, []int{0, 3, 6}) ||
+		r.Options[0].Mark != "" ||
+		r.Options[1].Mark != "removal_vote" ||
+		r.Verdict != poll.NonBinding {
 		t.Errorf("%+v", r)
 	}
 }
@@ -473,8 +517,15 @@ func TestBallotsDoNotMakeAQuorum(t *testing.T) {
 	roll := newVoterRoll(5, 0)
 	roll.Absent = roll.Members[2:]
 	for mode, votes := range map[poll.Mode]poll.Votes{
-		poll.Secret:         {Secret: []poll.Ballot{agree, agree, agree, agree}, BallotsIssued: 4},
-		poll.NamesShownLive: {Named: map[poll.PersonID]poll.Ballot{roll.Members[0]: agree, roll.Members[1]: agree, roll.Members[2]: agree, roll.Members[3]: agree}},
+		poll.Secret: {Secret: []poll.Ballot{agree, agree, agree, agree}, BallotsIssued: 4},
+		poll.NamesShownLive: {
+			Named: map[poll.PersonID]poll.Ballot{
+				roll.Members[0]: agree,
+				roll.Members[1]: agree,
+				roll.Members[2]: agree,
+				roll.Members[3]: agree,
+			},
+		},
 	} {
 		r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, mode), roll, votes)
 		if r.Present != 2 || r.Absent != 3 || r.Verdict != poll.Undecided {

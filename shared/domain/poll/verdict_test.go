@@ -200,12 +200,22 @@ func TestBlankBallotsAreCounted(t *testing.T) {
 	councilMotion := motion
 	councilMotion.Options = poll.StandardAnswers(poll.AnswerSetCouncil, false)
 	choice := poll.Poll{Method: poll.ChooseOne, Mode: poll.Secret, Options: candidates, Rule: committee.AdaptToMethod(poll.ChooseOne, 1)}
-	election := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: candidates, MaxChoices: 2,
-		Rule: committee.AdaptToMethod(poll.ChooseMany, 2)}
+	election := poll.Poll{
+		Method:     poll.ChooseMany,
+		Mode:       poll.Secret,
+		Options:    candidates,
+		MaxChoices: 2,
+		Rule:       committee.AdaptToMethod(poll.ChooseMany, 2),
+	}
 	choiceByHand := choice
 	choiceByHand.Mode = poll.NamesShownLive
-	confidence := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: candidates[:2], Grades: poll.ConfidenceGrades(),
-		Rule: builtinRule(t, poll.RuleSetConfidence)}
+	confidence := poll.Poll{
+		Method:  poll.Grade,
+		Mode:    poll.Secret,
+		Options: candidates[:2],
+		Grades:  poll.ConfidenceGrades(),
+		Rule:    builtinRule(t, poll.RuleSetConfidence),
+	}
 	paper := func(tally poll.ManualTally) poll.Votes {
 		tally.Cast = 5
 		tally.Chairman = -1

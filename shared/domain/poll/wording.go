@@ -120,7 +120,13 @@ func (p Poll) DescribeRequiredVotes(roll VoterRoll) Phrase {
 	if base == 0 {
 		return phrase("vote.needs.share", p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
 	}
-	return phrase("vote.needs.count", minimumOutOf(r.Need.MinimumCountOutOf(base), base), r.Base.unitPhrase(), p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
+	return phrase(
+		"vote.needs.count",
+		minimumOutOf(r.Need.MinimumCountOutOf(base), base),
+		r.Base.unitPhrase(),
+		p.inFavourLabelInSentence(),
+		r.Need.Phrase(r.Base),
+	)
 }
 
 // maxFractionDenominator is the largest total for which a count such as "3/4" reads as a fraction.
@@ -206,7 +212,15 @@ func (r Result) approvalSentence(p Poll) Phrase {
 	case r.Verdict == Passed:
 		return phrase("vote.result.passed", r.For, r.Base, r.Rule.Base.unitPhrase(), p.inFavourLabelInSentence(), share)
 	}
-	return phrase("vote.result.failed", r.For, r.Base, r.Rule.Base.unitPhrase(), p.inFavourLabelInSentence(), minimumOutOf(r.Needed, r.Base), share)
+	return phrase(
+		"vote.result.failed",
+		r.For,
+		r.Base,
+		r.Rule.Base.unitPhrase(),
+		p.inFavourLabelInSentence(),
+		minimumOutOf(r.Needed, r.Base),
+		share,
+	)
 }
 
 func (r Result) electionSentence(p Poll) Phrase {

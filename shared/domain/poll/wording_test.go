@@ -51,8 +51,20 @@ func TestApprovalWording(t *testing.T) {
 		{poll.Rule{}, poll.NonBinding, "", "non_binding[7 within.agree 5 15]"},
 	} {
 		// Each number in this result is different, so the test fails if two arguments of a phrase are swapped.
-		r := poll.Result{Rule: c.rule, Verdict: c.verdict, Reason: c.reason,
-			For: 7, Against: 5, Cast: 15, InvalidBallots: 2, Members: 20, Present: 16, Base: 19, Needed: 10, Quorum: 13}
+		r := poll.Result{
+			Rule:           c.rule,
+			Verdict:        c.verdict,
+			Reason:         c.reason,
+			For:            7,
+			Against:        5,
+			Cast:           15,
+			InvalidBallots: 2,
+			Members:        20,
+			Present:        16,
+			Base:           19,
+			Needed:         10,
+			Quorum:         13,
+		}
 		wantPhrase(t, r.VerdictSentence(p), "result."+c.want)
 		wantPhrase(t, r.VerdictHeadline(p), "head."+string(c.verdict))
 	}
@@ -116,11 +128,19 @@ func TestRequirementWording(t *testing.T) {
 		{poll.Approve, of(poll.OfPresent), "count[out_of[8 15] unit.present Yes share.more_half[base.present]]"},
 		{poll.Approve, of(poll.OfBallotsCast), "share[Yes share.more_half[base.cast]]"},
 	} {
-		p := poll.Poll{Method: c.method, Rule: c.rule, Options: []poll.Option{{Label: "No", Side: poll.Against}, {Label: "Yes", Side: poll.For}}}
+		p := poll.Poll{
+			Method:  c.method,
+			Rule:    c.rule,
+			Options: []poll.Option{{Label: "No", Side: poll.Against}, {Label: "Yes", Side: poll.For}},
+		}
 		wantPhrase(t, p.DescribeRequiredVotes(newVoterRoll(19, 4)), "needs."+c.want)
 	}
 	small := poll.Poll{Method: poll.Approve, Rule: of(poll.OfMembers), Options: []poll.Option{{Label: "Yes", Side: poll.For}}}
-	wantPhrase(t, small.DescribeRequiredVotes(newVoterRoll(4, 0)), "needs.count[out_of_few[3 4] unit.members Yes share.more_half[base.members]]")
+	wantPhrase(
+		t,
+		small.DescribeRequiredVotes(newVoterRoll(4, 0)),
+		"needs.count[out_of_few[3 4] unit.members Yes share.more_half[base.members]]",
+	)
 }
 
 func TestRuleSourceWording(t *testing.T) {

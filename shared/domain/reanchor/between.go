@@ -40,7 +40,12 @@ func MapBetweenVersions(oldPages, newPages []Page) Map {
 	b := newDocument(newPages, hasScannedText)
 	to := matchLines(a, b)
 	dropWeakMatches(a, b, to)
-	out := Map{Pages: make([]int, len(oldPages)), Areas: []Area{}, Sizes: sizesOf(oldPages), TargetSizes: sizesOf(newPages)}
+	out := Map{
+		Pages:       make([]int, len(oldPages)),
+		Areas:       []Area{},
+		Sizes:       sizesOf(oldPages),
+		TargetSizes: sizesOf(newPages),
+	}
 	for p := range oldPages {
 		out.Pages[p] = pageWithMostMatchedText(a, b, to, p)
 		out.Areas = append(out.Areas, matchedAreas(a, b, to, p)...)
@@ -203,7 +208,13 @@ func matchLines(oldDoc, newDoc document) []int {
 		to[i] = -1
 	}
 	pair := func(i, j int) {
-		if i >= 0 && j >= 0 && i < len(to) && j < len(taken) && to[i] < 0 && !taken[j] && sameTextAndSize(oldDoc.lines[i], newDoc.lines[j]) {
+		if i >= 0 &&
+			j >= 0 &&
+			i < len(to) &&
+			j < len(taken) &&
+			to[i] < 0 &&
+			!taken[j] &&
+			sameTextAndSize(oldDoc.lines[i], newDoc.lines[j]) {
 			to[i] = j
 			taken[j] = true
 		}
@@ -282,9 +293,12 @@ func matchByUniqueKey(countA, countB int, keyA, keyB func(int) string, onMatch f
 // sameTextAndSize reports whether lines a and b have equal text and equal size.
 func sameTextAndSize(a, b line) bool {
 	if width := a.Box.MaxX - a.Box.MinX; a.isScanned || b.isScanned {
-		return math.Abs(width-b.Box.MaxX+b.Box.MinX) < scanTolerancePoints+scanWidthTolerance*width && text.FoldedForm(a.Text) == text.FoldedForm(b.Text)
+		return math.Abs(width-b.Box.MaxX+b.Box.MinX) < scanTolerancePoints+scanWidthTolerance*width &&
+			text.FoldedForm(a.Text) == text.FoldedForm(b.Text)
 	}
-	return a.Text == b.Text && math.Abs(a.Box.MaxX-a.Box.MinX-b.Box.MaxX+b.Box.MinX) < tolerancePoints && math.Abs(a.Box.MaxY-a.Box.MinY-b.Box.MaxY+b.Box.MinY) < tolerancePoints
+	return a.Text == b.Text &&
+		math.Abs(a.Box.MaxX-a.Box.MinX-b.Box.MaxX+b.Box.MinX) < tolerancePoints &&
+		math.Abs(a.Box.MaxY-a.Box.MinY-b.Box.MaxY+b.Box.MinY) < tolerancePoints
 }
 
 // dropWeakMatches removes short, isolated line matches, because they may be coincidences. It keeps a short match if a
@@ -300,7 +314,12 @@ func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 			continue
 		}
 		end, letters := f+1, oldDoc.lines[i].letterCount
-		for end < len(oldDoc.bodyLineIndexes) && matches[oldDoc.bodyLineIndexes[end]] >= 0 && newDoc.bodyLineAt(newDoc.lines[matches[oldDoc.bodyLineIndexes[end-1]]].indexAmongBodyLines, 1) == matches[oldDoc.bodyLineIndexes[end]] {
+		for end < len(oldDoc.bodyLineIndexes) &&
+			matches[oldDoc.bodyLineIndexes[end]] >= 0 &&
+			newDoc.bodyLineAt(
+				newDoc.lines[matches[oldDoc.bodyLineIndexes[end-1]]].indexAmongBodyLines,
+				1,
+			) == matches[oldDoc.bodyLineIndexes[end]] {
 			letters += oldDoc.lines[oldDoc.bodyLineIndexes[end]].letterCount
 			end++
 		}
@@ -453,8 +472,14 @@ func areaOfConsecutiveRows(oldDoc, newDoc document, page int, rowRange [2]int, s
 	first := old[rowRange[0]]
 	last := old[rowRange[1]-1]
 	top := first.top - min(gapAbove(old, rowRange[0]), gapAbove(now, targetRow))
-	bottom := last.bottom + min(gapBelow(old, rowRange[1]-1, oldDoc.pages[page]), gapBelow(now, targetRow+rowRange[1]-rowRange[0]-1, newDoc.pages[shift.page]))
-	return newArea(page, ink.Box{MinX: -ink.AllowedPointsBeyondPageEdge, MinY: top, MaxX: oldDoc.pages[page].Width + ink.AllowedPointsBeyondPageEdge, MaxY: bottom}, shift)
+	bottom := last.bottom +
+		min(gapBelow(old, rowRange[1]-1, oldDoc.pages[page]), gapBelow(now, targetRow+rowRange[1]-rowRange[0]-1, newDoc.pages[shift.page]))
+	return newArea(page, ink.Box{
+		MinX: -ink.AllowedPointsBeyondPageEdge,
+		MinY: top,
+		MaxX: oldDoc.pages[page].Width + ink.AllowedPointsBeyondPageEdge,
+		MaxY: bottom,
+	}, shift)
 }
 
 func gapAbove(rows []row, r int) float64 {
@@ -479,6 +504,16 @@ func newArea(page int, box ink.Box, shift displacement) Area {
 		}
 		return roundToHundredths(v)
 	}
-	return Area{Page: page + 1, Box: [4]float64{roundToHundredths(box.MinX), roundToHundredths(box.MinY), roundToHundredths(box.MaxX), roundToHundredths(box.MaxY)},
-		TargetPage: shift.page + 1, OffsetX: still(shift.x), OffsetY: still(shift.y)}
+	return Area{
+		Page: page + 1,
+		Box: [4]float64{
+			roundToHundredths(box.MinX),
+			roundToHundredths(box.MinY),
+			roundToHundredths(box.MaxX),
+			roundToHundredths(box.MaxY),
+		},
+		TargetPage: shift.page + 1,
+		OffsetX:    still(shift.x),
+		OffsetY:    still(shift.y),
+	}
 }

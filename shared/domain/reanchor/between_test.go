@@ -20,7 +20,11 @@ const (
 // paginate lays out lines on pages, each with a header that has the page number.
 func paginate(lines []string) (pages []reanchor.Page) {
 	for part := range slices.Chunk(lines, linesPerPage) {
-		p := reanchor.Page{Width: width, Height: height, Lines: []reanchor.Line{lineAt(fmt.Sprintf("Báo cáo kinh tế - xã hội, trang %d", len(pages)+1), 0)}}
+		p := reanchor.Page{
+			Width:  width,
+			Height: height,
+			Lines:  []reanchor.Line{lineAt(fmt.Sprintf("Báo cáo kinh tế - xã hội, trang %d", len(pages)+1), 0)},
+		}
 		for i, l := range part {
 			p.Lines = append(p.Lines, lineAt(l, i+1))
 		}
@@ -55,7 +59,14 @@ func textUnderHighlight(pages []reanchor.Page, s ink.Stroke) string {
 	return ""
 }
 
-var sampleLines = []string{"Tổng thu ngân sách nhà nước trên địa bàn", "Giải ngân vốn đầu tư công đạt kế hoạch", "Chỉ số sản xuất công nghiệp tăng so với cùng kỳ", "Nơi nhận:", "107,2", "-"}
+var sampleLines = []string{
+	"Tổng thu ngân sách nhà nước trên địa bàn",
+	"Giải ngân vốn đầu tư công đạt kế hoạch",
+	"Chỉ số sản xuất công nghiệp tăng so với cùng kỳ",
+	"Nơi nhận:",
+	"107,2",
+	"-",
+}
 
 func genLine(t *rapid.T) string {
 	s := rapid.SampledFrom(sampleLines).Draw(t, "line")
@@ -151,13 +162,20 @@ func TestInsertedCoverPage(t *testing.T) {
 	if fmt.Sprint(m.Pages) != "[2 3 4]" || len(m.Areas) != 3 {
 		t.Errorf("pages %v in %d areas", m.Pages, len(m.Areas))
 	}
-	for _, s := range []ink.Stroke{penStroke(t, 2, ink.Point{X: 5, Y: 5}, ink.Point{X: 580, Y: 830}), penStroke(t, 1, ink.Point{X: -20, Y: 860})} {
+	for _, s := range []ink.Stroke{
+		penStroke(t, 2, ink.Point{X: 5, Y: 5}, ink.Point{X: 580, Y: 830}),
+		penStroke(t, 1, ink.Point{X: -20, Y: 860}),
+	} {
 		got, ok := m.MapStroke(s, 2)
 		if want := s.Page + 1; !ok || got.Page != want || got.Ink != s.Ink {
 			t.Errorf("%v is on page %d (%v)", s, got.Page, ok)
 		}
 	}
-	if m.NearestPage(3) != 4 || m.NearestPage(99) != 4 || m.NearestPage(0) != 1 || (reanchor.Map{}).NearestPage(7) != 1 || (reanchor.Map{}).MapPage(1) != 0 {
+	if m.NearestPage(3) != 4 ||
+		m.NearestPage(99) != 4 ||
+		m.NearestPage(0) != 1 ||
+		(reanchor.Map{}).NearestPage(7) != 1 ||
+		(reanchor.Map{}).MapPage(1) != 0 {
 		t.Error("where to go on reading")
 	}
 }

@@ -19,8 +19,13 @@ const (
 // that cannot follow. strokes are those of one layer, in any order; of version itself, only blank pages matter. maps has
 // the Map from each earlier version.
 func Place(strokes []ink.Stroke, version int, maps map[int]Map) map[string]ink.Stroke {
-	p := placer{version: version, sources: map[string]mark{}, placed: map[string]ink.Stroke{},
-		sheets: map[sheetKey]sheetUse{}, hasConflict: map[int]bool{}}
+	p := placer{
+		version:     version,
+		sources:     map[string]mark{},
+		placed:      map[string]ink.Stroke{},
+		sheets:      map[sheetKey]sheetUse{},
+		hasConflict: map[int]bool{},
+	}
 	var old []mark
 	for _, s := range strokes {
 		if s.Version == version && s.Tool == ink.BlankPage {

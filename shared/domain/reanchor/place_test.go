@@ -66,7 +66,11 @@ func TestMarginFollowsTheLineBesideIt(t *testing.T) { // [W10a]
 }
 
 func TestBlankPagesFollowTheirPage(t *testing.T) { // [W10a]
-	m := reanchor.Map{Pages: []int{2, 2, 0, 1}, Sizes: slices.Repeat([][2]float64{{600, 800}}, 4), TargetSizes: [][2]float64{{800, 400}, {600, 800}}}
+	m := reanchor.Map{
+		Pages:       []int{2, 2, 0, 1},
+		Sizes:       slices.Repeat([][2]float64{{600, 800}}, 4),
+		TargetSizes: [][2]float64{{800, 400}, {600, 800}},
+	}
 	blank := func(page int) ink.Stroke { return boxStroke(ink.BlankPage, page, 0, 800, 600, 800) }
 	pen := func(page int) ink.Stroke { return boxStroke(ink.Pen, page, 100, 1500, 20, 14) }
 	for name, c := range map[string][2]string{
@@ -74,8 +78,11 @@ func TestBlankPagesFollowTheirPage(t *testing.T) { // [W10a]
 		"two pages became one":   {describePlaces(m, blank(1), blank(2), pen(2), inVersion(2, pen(2))), "2:0,800 - - -"},
 		"the target has its own": {describePlaces(m, blank(1), pen(1), inVersion(3, blank(2))), "- - -"},
 		"the page was deleted":   {describePlaces(m, blank(3), pen(3)), "- -"},
-		"another size":           {describePlaces(m, blank(4), pen(4), boxStroke(ink.Note, 4, 200, 1400, 100, 150)), "1:0,400 1:50,750 1:100,650"},
-		"a note does not fit":    {describePlaces(m, blank(4), pen(4), boxStroke(ink.Note, 4, 200, 900, 100, 500)), "- - -"},
+		"another size": {
+			describePlaces(m, blank(4), pen(4), boxStroke(ink.Note, 4, 200, 1400, 100, 150)),
+			"1:0,400 1:50,750 1:100,650",
+		},
+		"a note does not fit": {describePlaces(m, blank(4), pen(4), boxStroke(ink.Note, 4, 200, 900, 100, 500)), "- - -"},
 	} {
 		if c[0] != c[1] {
 			t.Errorf("%s: got %s, want %s", name, c[0], c[1])

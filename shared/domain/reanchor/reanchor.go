@@ -151,10 +151,24 @@ func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
 
 // IdentityMap returns the map between two versions with identical content.
 func IdentityMap(pages []Page) Map {
-	out := Map{Pages: make([]int, len(pages)), Areas: make([]Area, len(pages)), Sizes: sizesOf(pages), TargetSizes: sizesOf(pages)}
+	out := Map{
+		Pages:       make([]int, len(pages)),
+		Areas:       make([]Area, len(pages)),
+		Sizes:       sizesOf(pages),
+		TargetSizes: sizesOf(pages),
+	}
 	for i, p := range pages {
 		out.Pages[i] = i + 1
-		out.Areas[i] = Area{Page: i + 1, Box: [4]float64{-ink.AllowedPointsBeyondPageEdge, -ink.AllowedPointsBeyondPageEdge, p.Width + ink.AllowedPointsBeyondPageEdge, p.Height + ink.AllowedPointsBeyondPageEdge}, TargetPage: i + 1}
+		out.Areas[i] = Area{
+			Page: i + 1,
+			Box: [4]float64{
+				-ink.AllowedPointsBeyondPageEdge,
+				-ink.AllowedPointsBeyondPageEdge,
+				p.Width + ink.AllowedPointsBeyondPageEdge,
+				p.Height + ink.AllowedPointsBeyondPageEdge,
+			},
+			TargetPage: i + 1,
+		}
 	}
 	return out
 }

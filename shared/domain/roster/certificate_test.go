@@ -8,7 +8,11 @@ import (
 )
 
 func TestCertificateHasOneConfirmedHolder(t *testing.T) { // [U13]
-	s := applyAs(t, office(t), "admin", setUnit(org.Unit{ID: "health", Name: "Y tế", Letterhead: org.Letterhead{Name: []string{"Y tế"}, Place: "A"}}))
+	s := applyAs(t, office(t), "admin", setUnit(org.Unit{
+		ID:         "health",
+		Name:       "Y tế",
+		Letterhead: org.Letterhead{Name: []string{"Y tế"}, Place: "A"},
+	}))
 	key := FingerprintOf([]byte("key"))
 	seal := FingerprintOf([]byte("seal"))
 	for i, step := range []struct {
@@ -42,7 +46,13 @@ func TestCertificateHasOneConfirmedHolder(t *testing.T) { // [U13]
 }
 
 func TestSubjectResembles(t *testing.T) {
-	for subject, want := range map[string]bool{"LE HUNG": true, "Lê Hùng (Chủ tịch)": true, "Lê Hưng": false, "Lê Hùng Anh": false, "": false} {
+	for subject, want := range map[string]bool{
+		"LE HUNG":            true,
+		"Lê Hùng (Chủ tịch)": true,
+		"Lê Hưng":            false,
+		"Lê Hùng Anh":        false,
+		"":                   false,
+	} {
 		if SubjectResembles(subject, "Lê Hùng") != want {
 			t.Errorf("%q: want %t", subject, want)
 		}

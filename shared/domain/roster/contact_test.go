@@ -25,8 +25,21 @@ func TestContactNormalization(t *testing.T) {
 }
 
 func TestInvalidContactIsRefused(t *testing.T) {
-	for _, mail := range []string{"an", "an@", "@hailam.vn", "an@hailam", "an@hai lam.vn", "an@@hailam.vn", "an@hailam.vn\r\nBcc: x@y.vn", "ân@hailam.vn",
-		"a..n@hailam.vn", "an@-hailam.vn", "an@hailam.vn, binh@hailam.vn", strings.Repeat("a", 65) + "@hailam.vn", "a@" + strings.Repeat("hailam.", 40) + "vn"} {
+	for _, mail := range []string{
+		"an",
+		"an@",
+		"@hailam.vn",
+		"an@hailam",
+		"an@hai lam.vn",
+		"an@@hailam.vn",
+		"an@hailam.vn\r\nBcc: x@y.vn",
+		"ân@hailam.vn",
+		"a..n@hailam.vn",
+		"an@-hailam.vn",
+		"an@hailam.vn, binh@hailam.vn",
+		strings.Repeat("a", 65) + "@hailam.vn",
+		"a@" + strings.Repeat("hailam.", 40) + "vn",
+	} {
 		wantRefusedField(t, Contact{Mail: mail}, "contact.mail")
 	}
 	for _, phone := range []string{"12", "+", "không có", "0912345678 (nhà)", "09+12345678", strings.Repeat("9", MaxPhone+1)} {

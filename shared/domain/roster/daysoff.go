@@ -70,7 +70,10 @@ func decideSetDaysOff(s State, c SetDaysOff) ([]Event, error) {
 	}
 	old, exists := s.DaysOff[c.Year]
 	switch {
-	case exists && old.OfficialNotice == n.OfficialNotice && slices.Equal(old.DatesOff, n.DatesOff) && slices.Equal(old.ExtraWorkingDates, n.ExtraWorkingDates):
+	case exists &&
+		old.OfficialNotice == n.OfficialNotice &&
+		slices.Equal(old.DatesOff, n.DatesOff) &&
+		slices.Equal(old.ExtraWorkingDates, n.ExtraWorkingDates):
 		return nil, nil
 	case !exists && len(s.DaysOff) >= MaxYears:
 		return nil, &Refusal{"too_many", "years"}

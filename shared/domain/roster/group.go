@@ -30,7 +30,10 @@ const (
 	GroupRoleWholeMeeting GroupRole = "whole_meeting" // a guest who attends every item
 )
 
-var groupRoles = []GroupRole{GroupRoleChair, GroupRoleSecretary, GroupRoleGuest, GroupRoleProjector, GroupRoleVotingMember, GroupRoleChairman, GroupRoleWholeMeeting}
+var groupRoles = []GroupRole{
+	GroupRoleChair, GroupRoleSecretary, GroupRoleGuest, GroupRoleProjector, GroupRoleVotingMember, GroupRoleChairman,
+	GroupRoleWholeMeeting,
+}
 
 // Group is a saved list of participants that a secretary can add to a meeting in one step. It grants no access by
 // itself, and changing it changes no meeting.
@@ -87,7 +90,10 @@ func decideSetGroup(s State, g Group) (events []Event, err error) {
 	if g.Name, err = cleanLine("group.name", g.Name, 1, MaxName); err != nil {
 		return nil, err
 	}
-	if g.Name == old.Name && slices.EqualFunc(g.Members, old.Members, func(a, b GroupMember) bool { return a.Person == b.Person && slices.Equal(a.Roles, b.Roles) }) {
+	if g.Name == old.Name &&
+		slices.EqualFunc(g.Members, old.Members, func(a, b GroupMember) bool {
+			return a.Person == b.Person && slices.Equal(a.Roles, b.Roles)
+		}) {
 		return nil, nil
 	}
 	return []Event{GroupSet{g}}, nil

@@ -10,7 +10,11 @@ import (
 )
 
 func committee() roster.Group {
-	return roster.Group{ID: "g1", Name: "Ủy ban", Members: []roster.GroupMember{{Person: "an", Roles: []roster.GroupRole{"chair", "member"}}, {Person: "clerk"}}}
+	return roster.Group{
+		ID:      "g1",
+		Name:    "Ủy ban",
+		Members: []roster.GroupMember{{Person: "an", Roles: []roster.GroupRole{"chair", "member"}}, {Person: "clerk"}},
+	}
 }
 
 func TestSetAndRemoveGroup(t *testing.T) {

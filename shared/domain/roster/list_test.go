@@ -49,12 +49,18 @@ func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State,
 
 func TestSetList(t *testing.T) {
 	s := stateWithClerk()
-	s, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfMeetingKinds, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
+	s, n := decideAndApply(t, s, roster.SetList{
+		List:    roster.ListOfMeetingKinds,
+		Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"},
+	})
 	want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}
 	if n != 1 || !slices.Equal(s.AutocompleteLists[roster.ListOfMeetingKinds], want) {
 		t.Fatalf("%d events, %q", n, s.AutocompleteLists)
 	}
-	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfMeetingKinds, Entries: s.AutocompleteLists[roster.ListOfMeetingKinds]}); n != 0 {
+	if _, n := decideAndApply(t, s, roster.SetList{
+		List:    roster.ListOfMeetingKinds,
+		Entries: s.AutocompleteLists[roster.ListOfMeetingKinds],
+	}); n != 0 {
 		t.Error("the same list again is an event")
 	}
 	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfPositions})
@@ -88,12 +94,20 @@ func TestInvalidListsAreRefused(t *testing.T) {
 		set  roster.SetList
 		want string
 	}{
-		"a delegate":    {"an", roster.SetList{List: roster.ListOfPositions}, "not_allowed"},
-		"an unknown":    {"nobody", roster.SetList{List: roster.ListOfPositions}, "not_allowed"},
-		"no such list":  {"clerk", roster.SetList{List: "secrets"}, "invalid"},
-		"too many":      {"clerk", roster.SetList{List: roster.ListOfPositions, Entries: many}, "too_many"},
-		"far too many":  {"clerk", roster.SetList{List: roster.ListOfPositions, Entries: make([]string, 100*roster.MaxEntries)}, "too_many"},
-		"too long":      {"clerk", roster.SetList{List: roster.ListOfPositions, Entries: []string{strings.Repeat("ỗ", roster.MaxEntry+1)}}, "invalid"},
+		"a delegate":   {"an", roster.SetList{List: roster.ListOfPositions}, "not_allowed"},
+		"an unknown":   {"nobody", roster.SetList{List: roster.ListOfPositions}, "not_allowed"},
+		"no such list": {"clerk", roster.SetList{List: "secrets"}, "invalid"},
+		"too many":     {"clerk", roster.SetList{List: roster.ListOfPositions, Entries: many}, "too_many"},
+		"far too many": {
+			"clerk",
+			roster.SetList{List: roster.ListOfPositions, Entries: make([]string, 100*roster.MaxEntries)},
+			"too_many",
+		},
+		"too long": {
+			"clerk",
+			roster.SetList{List: roster.ListOfPositions, Entries: []string{strings.Repeat("ỗ", roster.MaxEntry+1)}},
+			"invalid",
+		},
 		"bytes no text": {"clerk", roster.SetList{List: roster.ListOfPositions, Entries: []string{"\xff"}}, "invalid"},
 	} {
 		if _, err := roster.Decide(stateWithClerk(), roster.Actor{Person: c.who}, c.set); refusalCode(err) != c.want {
@@ -110,7 +124,10 @@ func TestInvalidListsAreRefused(t *testing.T) {
 func TestListsAreNormalized(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := stateWithClerk()
-		c := roster.SetList{List: rapid.SampledFrom(roster.ListNames()).Draw(rt, "list"), Entries: rapid.SliceOfN(rapid.String(), 0, 300).Draw(rt, "entries")}
+		c := roster.SetList{
+			List:    rapid.SampledFrom(roster.ListNames()).Draw(rt, "list"),
+			Entries: rapid.SliceOfN(rapid.String(), 0, 300).Draw(rt, "entries"),
+		}
 		events, err := roster.Decide(s, roster.Actor{Person: "clerk"}, c)
 		if err != nil {
 			return

@@ -20,10 +20,21 @@ func office(t *testing.T) State {
 		s = Apply(s, PersonSet{Person{ID: id, Kind: KindPerson, Name: string(id), Admin: id == "admin"}})
 	}
 	return applyAs(t, s, "admin", change(org.Change{
-		Units: []org.Unit{{ID: "finance", Name: "Tài chính", Admins: []PersonID{"head"}}, {ID: "audit", Parent: "finance", Name: "Thanh tra"}, {ID: "health", Name: "Y tế"}},
-		Positions: []org.Position{{Person: "admin", Unit: "finance"}, {Person: "head", Unit: "finance"}, {Person: "clerk", Unit: "audit", Title: "Chuyên viên"},
-			{Person: "member", Unit: "finance"}, {Person: "shared", Unit: "finance"}, {Person: "shared", Unit: "health"}, {Person: "nurse", Unit: "health"},
-			{Person: "left", Unit: "finance", Period: org.Period{Until: "2026-06-30"}}},
+		Units: []org.Unit{
+			{ID: "finance", Name: "Tài chính", Admins: []PersonID{"head"}},
+			{ID: "audit", Parent: "finance", Name: "Thanh tra"},
+			{ID: "health", Name: "Y tế"},
+		},
+		Positions: []org.Position{
+			{Person: "admin", Unit: "finance"},
+			{Person: "head", Unit: "finance"},
+			{Person: "clerk", Unit: "audit", Title: "Chuyên viên"},
+			{Person: "member", Unit: "finance"},
+			{Person: "shared", Unit: "finance"},
+			{Person: "shared", Unit: "health"},
+			{Person: "nurse", Unit: "health"},
+			{Person: "left", Unit: "finance", Period: org.Period{Until: "2026-06-30"}},
+		},
 		Bodies: []org.Body{{ID: "board", Name: "Thường trực", Rules: []string{"own"}, Members: []org.Membership{{Person: "member"}}}},
 	}))
 }
@@ -76,8 +87,11 @@ func TestUnitAdministratorIsLimitedToTheSubtree(t *testing.T) { // [U3]
 		return c
 	}
 	allowed := map[string]Command{
-		"add a unit":       setUnit(org.Unit{ID: "new", Parent: "audit", Name: "Tổ 1", Admins: []PersonID{"clerk"}}),
-		"add two levels":   change(org.Change{Units: []org.Unit{{ID: "a", Parent: "audit", Name: "A"}, {ID: "b", Parent: "a", Name: "B"}}, Positions: []org.Position{{Person: "clerk", Unit: "b"}}}),
+		"add a unit": setUnit(org.Unit{ID: "new", Parent: "audit", Name: "Tổ 1", Admins: []PersonID{"clerk"}}),
+		"add two levels": change(org.Change{
+			Units:     []org.Unit{{ID: "a", Parent: "audit", Name: "A"}, {ID: "b", Parent: "a", Name: "B"}},
+			Positions: []org.Position{{Person: "clerk", Unit: "b"}},
+		}),
 		"rename a unit":    setUnit(org.Unit{ID: "audit", Parent: "finance", Name: "Kiểm tra"}),
 		"promote":          place(org.Position{Person: "clerk", Unit: "finance", Title: "Phó phòng"}),
 		"add a person":     newPerson(Person{ID: "new", Name: "Mới"}, "audit"),
@@ -148,14 +162,33 @@ func TestInvalidOrgChangesAreRefused(t *testing.T) { // [U1]
 		{change(chain), Refusal{"too_many", "unit.levels"}},
 		{change(org.Change{RemovedUnits: []org.UnitID{"health"}}), Refusal{"in_use", "unit"}},
 		{removeEmpty, Refusal{"in_use", "unit"}},
-		{ChangeOrg{Change: org.Change{RemovedBodies: []org.BodyID{"board"}}, UsedBodies: map[org.BodyID]bool{"board": true}}, Refusal{"in_use", "body"}},
+		{
+			ChangeOrg{Change: org.Change{RemovedBodies: []org.BodyID{"board"}}, UsedBodies: map[org.BodyID]bool{"board": true}},
+			Refusal{"in_use", "body"},
+		},
 		{RemoveRule{"own"}, Refusal{"in_use", "rule"}},
-		{place(org.Position{Person: "nurse", Unit: "health", Period: org.Period{From: "2027-01-01"}}), Refusal{"id_already_used", "position"}},
+		{
+			place(org.Position{Person: "nurse", Unit: "health", Period: org.Period{From: "2027-01-01"}}),
+			Refusal{"id_already_used", "position"},
+		},
 		{place(org.Position{Person: "nurse", Unit: "audit", Period: org.Period{From: "2027-02-30"}}), Refusal{"invalid", "period"}},
-		{place(org.Position{Person: "nurse", Unit: "audit", Period: org.Period{From: "2027-02-02", Until: "2027-02-01"}}), Refusal{"invalid", "period"}},
+		{
+			place(org.Position{Person: "nurse", Unit: "audit", Period: org.Period{From: "2027-02-02", Until: "2027-02-01"}}),
+			Refusal{"invalid", "period"},
+		},
 		{board(0), Refusal{"changed_since_read", "body.version"}},
-		{board(1, org.Membership{Person: "head"}, org.Membership{Person: "head", Role: org.Chairman}), Refusal{"id_already_used", "member"}},
-		{board(1, org.Membership{Person: "head", Role: org.Chairman, Period: org.Period{Until: testDay}}, org.Membership{Person: "clerk", Role: org.Chairman, Period: org.Period{From: testDay}}), Refusal{"id_already_used", "member.chairman"}},
+		{
+			board(1, org.Membership{Person: "head"}, org.Membership{Person: "head", Role: org.Chairman}),
+			Refusal{"id_already_used", "member"},
+		},
+		{
+			board(
+				1,
+				org.Membership{Person: "head", Role: org.Chairman, Period: org.Period{Until: testDay}},
+				org.Membership{Person: "clerk", Role: org.Chairman, Period: org.Period{From: testDay}},
+			),
+			Refusal{"id_already_used", "member.chairman"},
+		},
 		{SetHall{ID: "a", Name: "A", Plan: &seating.Plan{Shape: seating.Round, Seats: 61}}, Refusal{"invalid", "hall.plan"}},
 	} {
 		if got := refusalOf(empty, "admin", test.c); got != test.want {
@@ -170,8 +203,13 @@ func TestShownPositionFollowsATransfer(t *testing.T) { // [U2]
 	transfer := func(last, first org.Date) State {
 		ended := old
 		ended.Until = last
-		return applyAs(t, s, "admin", change(org.Change{RemovedPositions: []org.Position{old},
-			Positions: []org.Position{ended, {Person: "clerk", Unit: "health", Title: "Trưởng phòng", Period: org.Period{From: first}}}}))
+		return applyAs(t, s, "admin", change(org.Change{
+			RemovedPositions: []org.Position{old},
+			Positions: []org.Position{
+				ended,
+				{Person: "clerk", Unit: "health", Title: "Trưởng phòng", Period: org.Period{From: first}},
+			},
+		}))
 	}
 	if p := transfer("2026-06-30", testDay).People["clerk"]; p.Position != "Trưởng phòng" || p.Unit != "Y tế" {
 		t.Errorf("%+v", p)

@@ -30,8 +30,15 @@ func checkOutsider(old, p Person, today org.Date) error {
 // ForOutsider returns the part of the roster that an outsider's device gets: what it needs to run, and their own entry
 // (SPEC [U15]).
 func (s State) ForOutsider(person PersonID) State {
-	return State{Name: s.Name, People: map[PersonID]Person{person: s.People[person]}, Emblem: s.Emblem, Day: s.Day,
-		Org: org.State{Positions: s.Org.PositionsOf(person)}, ErasedFiles: s.ErasedFiles, Profile: s.Profile}
+	return State{
+		Name:        s.Name,
+		People:      map[PersonID]Person{person: s.People[person]},
+		Emblem:      s.Emblem,
+		Day:         s.Day,
+		Org:         org.State{Positions: s.Org.PositionsOf(person)},
+		ErasedFiles: s.ErasedFiles,
+		Profile:     s.Profile,
+	}
 }
 
 // EventForOutsider returns the form of an event that keeps the result of ForOutsider current, or nil if the outsider does not get

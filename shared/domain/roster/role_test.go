@@ -40,7 +40,9 @@ func TestSetPersonSetsRoles(t *testing.T) {
 		"the list overrides the flag": {"all", true, "auditor", []Role{Auditor}},
 	} {
 		s := roomWithSeparateRoles()
-		events, err := Decide(s, Actor{Person: "administrator"}, SetPerson{Person: Person{ID: c.person, Name: "New", Admin: c.admin, Roles: c.roles}})
+		events, err := Decide(s, Actor{Person: "administrator"}, SetPerson{
+			Person: Person{ID: c.person, Name: "New", Admin: c.admin, Roles: c.roles},
+		})
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -94,8 +96,10 @@ func TestUnitAdministratorCannotGrantRolesOrManageTheirHolders(t *testing.T) {
 	s := roomWithSeparateRoles()
 	s.People["head"] = Person{ID: "head", Kind: KindPerson, Name: "Head"}
 	s.People["staff"] = Person{ID: "staff", Kind: KindPerson, Name: "Staff"}
-	s.Org = org.Apply(s.Org, org.Change{Units: []org.Unit{{ID: "u", Name: "U", Admins: []PersonID{"head"}}},
-		Positions: []org.Position{{Person: "staff", Unit: "u"}, {Person: "secretary", Unit: "u"}}})
+	s.Org = org.Apply(s.Org, org.Change{
+		Units:     []org.Unit{{ID: "u", Name: "U", Admins: []PersonID{"head"}}},
+		Positions: []org.Position{{Person: "staff", Unit: "u"}, {Person: "secretary", Unit: "u"}},
+	})
 	head := Actor{Person: "head"}
 	if !s.MayManageAccount(head, "staff") || s.MayManageAccount(head, "secretary") {
 		t.Error("a unit's administrator must manage staff, and only staff")

@@ -8,8 +8,16 @@ import (
 )
 
 func sampleCustomRule() Rule {
-	return Rule{ID: "r-1", Name: "Quy chế làm việc", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: VoteBaseAllMembers,
-		Need: Fraction{Num: 1, Den: 2, More: true}, Tie: TieChairmanDecides, Quorum: Fraction{Num: 2, Den: 3}}
+	return Rule{
+		ID:     "r-1",
+		Name:   "Quy chế làm việc",
+		Source: "Quyết định số 12/2026/QĐ-UBND",
+		Date:   "2026-09-05",
+		Base:   VoteBaseAllMembers,
+		Need:   Fraction{Num: 1, Den: 2, More: true},
+		Tie:    TieChairmanDecides,
+		Quorum: Fraction{Num: 2, Den: 3},
+	}
 }
 
 // stateWithAdmin returns a roster with one administrator.

@@ -29,13 +29,25 @@ func (i Index) FindOwn(s meeting.State, author Author, q text.Query, limit int) 
 	var entries []entry
 	for _, n := range author.Notes {
 		if item := n.Layer.Item; n.Layer.Document == "" && author.Hash == "" && slices.Contains(s.Agenda, item) {
-			hit := protocol.MeetingHit{In: protocol.HitInNote, Item: string(item), Number: s.ItemNumber(item), Title: s.ItemDetails(item).Title}
+			hit := protocol.MeetingHit{
+				In:     protocol.HitInNote,
+				Item:   string(item),
+				Number: s.ItemNumber(item),
+				Title:  s.ItemDetails(item).Title,
+			}
 			entries = append(entries, newEntry(hit, n.Text))
 		}
 		d, ok := s.Contents[n.Layer.Item].Document(n.Layer.Document)
 		if ok && (author.Hash == "" || slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == author.Hash })) {
-			entries = append(entries, newEntry(protocol.MeetingHit{In: protocol.HitInNote, Item: string(n.Layer.Item), Number: s.ItemNumber(n.Layer.Item),
-				Title: d.Title, Document: string(d.ID), Version: n.Version, Page: n.Page}, n.Text))
+			entries = append(entries, newEntry(protocol.MeetingHit{
+				In:       protocol.HitInNote,
+				Item:     string(n.Layer.Item),
+				Number:   s.ItemNumber(n.Layer.Item),
+				Title:    d.Title,
+				Document: string(d.ID),
+				Version:  n.Version,
+				Page:     n.Page,
+			}, n.Text))
 		}
 	}
 	if author.Hash == "" {
@@ -52,7 +64,12 @@ func textsByAuthor(s meeting.State) map[meeting.PersonID][]entry {
 	numbers := s.ItemNumbers()
 	for _, id := range append([]meeting.ItemID{""}, s.Agenda...) {
 		add := func(author meeting.PersonID, in, content string) {
-			e := newEntry(protocol.MeetingHit{In: in, Item: string(id), Number: numbers[id], Title: s.ItemDetails(id).Title}, content)
+			e := newEntry(protocol.MeetingHit{
+				In:     in,
+				Item:   string(id),
+				Number: numbers[id],
+				Title:  s.ItemDetails(id).Title,
+			}, content)
 			e.isSecretariatNote = in == protocol.HitInNote
 			out[author] = append(out[author], e)
 		}

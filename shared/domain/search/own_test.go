@@ -17,18 +17,34 @@ func TestFindOwnReturnsOnlyTheAuthorsTexts(t *testing.T) { // [H24a]
 		return meeting.NewPersonMap(map[meeting.PersonID]poll.Ballot{who: {Remark: s}})
 	}
 	roll := poll.VoterRoll{Voters: []meeting.PersonID{"a", "c"}, StandIns: map[meeting.PersonID]meeting.PersonID{"c": "b"}}
-	s := meeting.State{Phase: meeting.Published, Agenda: []meeting.ItemID{"i1", "i2"},
-		People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}, "b": {Person: "b"}, "c": {Person: "c"}, "s": {Person: "s", Roles: []meeting.Role{meeting.Secretary}}},
-		Items:  map[meeting.ItemID]meeting.AgendaItem{"i1": {ID: "i1"}, "i2": {ID: "i2", Restricted: true}},
+	s := meeting.State{
+		Phase:  meeting.Published,
+		Agenda: []meeting.ItemID{"i1", "i2"},
+		People: map[meeting.PersonID]meeting.Participant{
+			"a": {Person: "a"},
+			"b": {Person: "b"},
+			"c": {Person: "c"},
+			"s": {Person: "s", Roles: []meeting.Role{meeting.Secretary}},
+		},
+		Items: map[meeting.ItemID]meeting.AgendaItem{"i1": {ID: "i1"}, "i2": {ID: "i2", Restricted: true}},
 		Contents: map[meeting.ItemID]meeting.Content{
-			"i1": {Documents: []meeting.Document{{ID: "d", Versions: []meeting.Version{{Number: 1, Hash: "h"}}}},
-				Floor: floor.Floor{Questions: []floor.Question{{Asker: "a", To: "c", Text: "Vốn ở đâu?"}}},
-				Votes: []meeting.Voting{{ID: "v1", Roll: roll, Choices: remark("b", "Thiếu vốn")}, {ID: "v2", Roll: roll}}},
+			"i1": {
+				Documents: []meeting.Document{{ID: "d", Versions: []meeting.Version{{Number: 1, Hash: "h"}}}},
+				Floor:     floor.Floor{Questions: []floor.Question{{Asker: "a", To: "c", Text: "Vốn ở đâu?"}}},
+				Votes:     []meeting.Voting{{ID: "v1", Roll: roll, Choices: remark("b", "Thiếu vốn")}, {ID: "v2", Roll: roll}},
+			},
 			"i2": {Floor: floor.Floor{Questions: []floor.Question{{Asker: "a", Text: "vốn"}}}}},
-		Sealed:      map[meeting.ItemID]meeting.UnpublishedVoteData{"i1": {Votes: map[meeting.VoteID]meeting.SealedVote{"v2": {Choices: remark("a", "Tăng vốn")}}}},
-		Secretariat: map[meeting.ItemID]secretariat.State{"": {Notes: []secretariat.Note{{By: "s", Text: "vốn"}, {By: "c", Text: "vốn, by a former secretary"}}}},
+		Sealed: map[meeting.ItemID]meeting.UnpublishedVoteData{
+			"i1": {Votes: map[meeting.VoteID]meeting.SealedVote{"v2": {Choices: remark("a", "Tăng vốn")}}},
+		},
+		Secretariat: map[meeting.ItemID]secretariat.State{
+			"": {Notes: []secretariat.Note{{By: "s", Text: "vốn"}, {By: "c", Text: "vốn, by a former secretary"}}},
+		},
 	}
-	typed := []notes.TypedNote{{Layer: meeting.LayerID{Item: "i1", Document: "d"}, Text: "hoi ve von"}, {Layer: meeting.LayerID{Item: "i1", Document: "removed"}, Text: "vốn"}}
+	typed := []notes.TypedNote{
+		{Layer: meeting.LayerID{Item: "i1", Document: "d"}, Text: "hoi ve von"},
+		{Layer: meeting.LayerID{Item: "i1", Document: "removed"}, Text: "vốn"},
+	}
 	index := search.New(s)
 	q := mustParseQuery(t, "vốn").WithNearMisses()
 	for _, c := range []struct {

@@ -85,8 +85,16 @@ func New(s meeting.State) (out Index) {
 
 // OfficialLocation returns a hit, without a snippet, in the name of an official document.
 func OfficialLocation(s meeting.State, v meeting.OfficialVersion) protocol.MeetingHit {
-	return protocol.MeetingHit{In: protocol.HitInOfficial, Item: string(v.Ref.Item), Number: s.ItemNumber(v.Ref.Item),
-		Title: s.OfficialTitle(v), Official: v.Ref.Type, OfficialKey: v.Ref.Key, Hash: v.SearchableFile().Hash, Version: v.Version.Version}
+	return protocol.MeetingHit{
+		In:          protocol.HitInOfficial,
+		Item:        string(v.Ref.Item),
+		Number:      s.ItemNumber(v.Ref.Item),
+		Title:       s.OfficialTitle(v),
+		Official:    v.Ref.Type,
+		OfficialKey: v.Ref.Key,
+		Hash:        v.SearchableFile().Hash,
+		Version:     v.Version.Version,
+	}
 }
 
 // IsWithdrawn reports whether a hit is in a recalled or erased document, or on a page of a confidential one. erased is

@@ -20,14 +20,18 @@ func mustParseQuery(t *testing.T, input string) text.Query {
 
 // Hits are filtered by the visibility rules of the meeting state.
 func TestFindRespectsVisibility(t *testing.T) { // [H24a]
-	s := meeting.State{Description: meeting.Description{Title: "Phiên họp thường kỳ", Kind: "Thường kỳ"}, Phase: meeting.Published,
-		People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}, "b": {Person: "b"}},
-		Agenda: []meeting.ItemID{"i1", "i2"},
+	s := meeting.State{
+		Description: meeting.Description{Title: "Phiên họp thường kỳ", Kind: "Thường kỳ"},
+		Phase:       meeting.Published,
+		People:      map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}, "b": {Person: "b"}},
+		Agenda:      []meeting.ItemID{"i1", "i2"},
 		Items: map[meeting.ItemID]meeting.AgendaItem{"i1": {ID: "i1", Details: meeting.ItemDetails{Title: "Dự toán"}},
 			"i2": {ID: "i2", Restricted: true, Audience: []meeting.PersonID{"a"}}},
-		Contents: map[meeting.ItemID]meeting.Content{"i2": {Details: meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ"},
+		Contents: map[meeting.ItemID]meeting.Content{"i2": {
+			Details:     meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ"},
 			Documents:   []meeting.Document{{ID: "d1", Title: "Tờ trình nhân sự", Versions: []meeting.Version{{Number: 1}, {Number: 2}}}},
-			Conclusions: []meeting.Conclusion{{Text: "Chưa thống nhất."}, {Text: "Thống nhất phương án nhân sự."}}}},
+			Conclusions: []meeting.Conclusion{{Text: "Chưa thống nhất."}, {Text: "Thống nhất phương án nhân sự."}},
+		}},
 	}
 	index := search.New(s)
 	count := func(who meeting.PersonID, typed string, limit int) int {
@@ -46,7 +50,17 @@ func TestFindRespectsVisibility(t *testing.T) { // [H24a]
 		t.Error("the unit of an item is known to others than its audience")
 	}
 	got := index.Find(s, "a", mustParseQuery(t, "to trinh"), 9)
-	if len(got) != 1 || got[0] != (protocol.MeetingHit{In: protocol.HitInDocument, Item: "i2", Number: "2", Title: "Tờ trình nhân sự", Document: "d1", Version: 2, Match: "Tờ trình", After: "nhân sự"}) {
+	if len(got) != 1 ||
+		got[0] != (protocol.MeetingHit{
+			In:       protocol.HitInDocument,
+			Item:     "i2",
+			Number:   "2",
+			Title:    "Tờ trình nhân sự",
+			Document: "d1",
+			Version:  2,
+			Match:    "Tờ trình",
+			After:    "nhân sự",
+		}) {
 		t.Errorf("the place: %+v", got)
 	}
 }

@@ -63,7 +63,8 @@ func TestPlanInvariants(t *testing.T) {
 			who := rapid.SampledFrom(testPeople).Draw(rt, "who")
 			seat := rapid.IntRange(0, seats).Draw(rt, "seat")
 			p = p.Assign(who, seat)
-			if p.SeatOf(who) != seat || was.SeatOf(who) > 0 && seat > 0 && p.Occupant(was.SeatOf(who)) != was.Occupant(seat) && was.SeatOf(who) != seat {
+			if p.SeatOf(who) != seat ||
+				was.SeatOf(who) > 0 && seat > 0 && p.Occupant(was.SeatOf(who)) != was.Occupant(seat) && was.SeatOf(who) != seat {
 				rt.Fatalf("%s to %d: %v became %v", who, seat, was, p)
 			}
 			if !p.Assign(who, seat).Equal(p) || fmt.Sprint(was) != before {

@@ -36,7 +36,14 @@ const (
 )
 
 // ServiceKinds lists the kinds in display order.
-var ServiceKinds = []ServiceKind{ServiceKindWater, ServiceKindPaper, ServiceKindPen, ServiceKindMicrophone, ServiceKindTechnician, ServiceKindQuestion}
+var ServiceKinds = []ServiceKind{
+	ServiceKindWater,
+	ServiceKindPaper,
+	ServiceKindPen,
+	ServiceKindMicrophone,
+	ServiceKindTechnician,
+	ServiceKindQuestion,
+}
 
 // ServiceState is the state of a service request.
 type ServiceState string

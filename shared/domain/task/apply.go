@@ -14,8 +14,20 @@ const (
 // newTask returns the task that an Assigned event creates.
 func newTask(e Event, b Assigned) Task {
 	t := Task{
-		ID: b.Task, Description: b.Description, Due: b.Due, Assigner: b.Assigner, Assignee: b.Assignee, Helpers: b.Helpers, Clerk: b.Clerk,
-		Source: b.Source, Parent: b.Parent, Root: b.Root, AncestorAssigners: b.AncestorAssigners, AssignedAt: e.At, Since: e.At, UpdatedAt: e.At,
+		ID:                b.Task,
+		Description:       b.Description,
+		Due:               b.Due,
+		Assigner:          b.Assigner,
+		Assignee:          b.Assignee,
+		Helpers:           b.Helpers,
+		Clerk:             b.Clerk,
+		Source:            b.Source,
+		Parent:            b.Parent,
+		Root:              b.Root,
+		AncestorAssigners: b.AncestorAssigners,
+		AssignedAt:        e.At,
+		Since:             e.At,
+		UpdatedAt:         e.At,
 	}
 	return t.autoAccept(e.At).appendHistoryStep(historyStepOf(e))
 }

@@ -12,8 +12,27 @@ import (
 
 // eventTypeByKind maps each event kind (version 1) to its type.
 var eventTypeByKind = indexByKind[Body](
-	Assigned{}, SubtaskAssigned{}, TaskAccepted{}, Reported{}, Asked{}, Answered{}, ExtensionRequested{}, DueSet{}, ReassignRequested{}, Reassigned{}, Declined{},
-	TaskSubmitted{}, TaskConfirmed{}, Returned{}, TaskWithdrawn{}, Amended{}, RemindersSet{}, TakenOver{}, PersonRemoved{}, Shown{}, Hidden{},
+	Assigned{},
+	SubtaskAssigned{},
+	TaskAccepted{},
+	Reported{},
+	Asked{},
+	Answered{},
+	ExtensionRequested{},
+	DueSet{},
+	ReassignRequested{},
+	Reassigned{},
+	Declined{},
+	TaskSubmitted{},
+	TaskConfirmed{},
+	Returned{},
+	TaskWithdrawn{},
+	Amended{},
+	RemindersSet{},
+	TakenOver{},
+	PersonRemoved{},
+	Shown{},
+	Hidden{},
 )
 
 // commandTypeByKind maps each command kind that clients may send to its Go type. Server-only commands are not in the

@@ -95,7 +95,12 @@ func TestCommandCodecRoundTrip(t *testing.T) {
 		}
 	}
 	// Server-only commands cannot be sent over a connection.
-	for _, bad := range []string{`{"kind":"task.remove_person","data":{"task":"t1","person":"chair"}}`, `{"kind":"task.eat"}`, `{"kind":"task.accept","data":7}`, `x`} {
+	for _, bad := range []string{
+		`{"kind":"task.remove_person","data":{"task":"t1","person":"chair"}}`,
+		`{"kind":"task.eat"}`,
+		`{"kind":"task.accept","data":7}`,
+		`x`,
+	} {
 		if c, err := task.DecodeCommand([]byte(bad)); err == nil {
 			t.Errorf("%s became %+v", bad, c)
 		}
@@ -103,7 +108,10 @@ func TestCommandCodecRoundTrip(t *testing.T) {
 }
 
 func TestUnknownEventRoundTripsUnchanged(t *testing.T) {
-	for _, text := range []string{`{"kind":"task.sung","v":1,"data":{"task":"t1","n":12345678901234567890}}`, `{"kind":"task.accepted","v":2,"data":{}}`} {
+	for _, text := range []string{
+		`{"kind":"task.sung","v":1,"data":{"task":"t1","n":12345678901234567890}}`,
+		`{"kind":"task.accepted","v":2,"data":{}}`,
+	} {
 		body, err := task.DecodeBody([]byte(text))
 		if err != nil {
 			t.Fatal(err)

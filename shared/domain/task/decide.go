@@ -328,7 +328,9 @@ func (d *decision) takeOver(c TakeOver) error {
 
 func (d *decision) removePerson(c RemovePerson) error {
 	gone := func(p Party) bool { return p.Person == c.Person && p.RemovedAt.IsZero() }
-	if d.task.ID != "" && c.Person != "" && (gone(d.task.Assigner) || gone(d.task.Assignee) || d.task.Clerk == c.Person || d.task.IsHelper(c.Person)) {
+	if d.task.ID != "" &&
+		c.Person != "" &&
+		(gone(d.task.Assigner) || gone(d.task.Assignee) || d.task.Clerk == c.Person || d.task.IsHelper(c.Person)) {
 		d.emit(PersonRemoved(c))
 	}
 	return nil

@@ -125,8 +125,13 @@ func newMessage(step string, text ...string) task.Message {
 func newFixtureWithTask(t rapid.TB) *fixture {
 	w := newFixture()
 	w.mustDo(t, clerk, task.Assign{
-		Ref: taskRef, Description: "Trình phương án sắp xếp trụ sở", Due: "2026-12-15", Assignee: newParty(leadAssignee), Helpers: []task.Party{newParty(helper)},
-		Assigner: newParty(chair), Source: task.Source{Meeting: "m-0041", Item: "i-03", Conclusion: 1, Title: "Thông báo kết luận số 45/TB-VP"},
+		Ref:         taskRef,
+		Description: "Trình phương án sắp xếp trụ sở",
+		Due:         "2026-12-15",
+		Assignee:    newParty(leadAssignee),
+		Helpers:     []task.Party{newParty(helper)},
+		Assigner:    newParty(chair),
+		Source:      task.Source{Meeting: "m-0041", Item: "i-03", Conclusion: 1, Title: "Thông báo kết luận số 45/TB-VP"},
 	})
 	return w
 }

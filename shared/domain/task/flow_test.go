@@ -17,7 +17,10 @@ func TestTaskLifecycle(t *testing.T) {
 		t.Errorf("given by %+v for %+v", got.Clerk, got.Assigner)
 	}
 	file := task.File{Hash: strings.Repeat("a", 64), Name: "tien-do.pdf", Pages: 2, Bytes: 100}
-	w.mustDo(t, leadAssignee, task.Accept{Ref: taskRef}, task.Report{Ref: taskRef, Message: task.Message{Step: "r1", Text: "Đã họp các sở", Files: []task.File{file}}})
+	w.mustDo(t, leadAssignee, task.Accept{Ref: taskRef}, task.Report{
+		Ref:     taskRef,
+		Message: task.Message{Step: "r1", Text: "Đã họp các sở", Files: []task.File{file}},
+	})
 	w.mustDo(t, leadAssignee, task.SetDue{Ref: taskRef, Step: "w1", Due: "2026-12-31", Text: "Chờ số liệu"})
 	if got := w.task(t, "t1"); got.Due != "2026-12-15" || got.Extension.Due != "2026-12-31" {
 		t.Errorf("a wish: due %s, %+v", got.Due, got.Extension)
@@ -71,7 +74,12 @@ func TestSubmitFromTwoDevices(t *testing.T) {
 func TestReassignNeedsAssignerConsent(t *testing.T) {
 	w := newFixtureWithTask(t)
 	w.wantRefusal(t, meeting.NeedsReason, leadAssignee, task.Reassign{Ref: taskRef, Step: "p1", To: newParty(staff)})
-	w.wantRefusal(t, meeting.DelegationCycle, leadAssignee, task.Reassign{Ref: taskRef, Step: "p1", To: newParty(chair), Text: "Vượt thẩm quyền"})
+	w.wantRefusal(t, meeting.DelegationCycle, leadAssignee, task.Reassign{
+		Ref:  taskRef,
+		Step: "p1",
+		To:   newParty(chair),
+		Text: "Vượt thẩm quyền",
+	})
 	w.mustDo(t, leadAssignee, task.Reassign{Ref: taskRef, Step: "p1", To: newParty(staff), Text: "Đi công tác"})
 	if got := w.task(t, "t1"); got.Assignee.Person != leadAssignee || got.Reassignment.To.Person != staff {
 		t.Errorf("passed on without a word: %+v", got.Assignee)
@@ -88,7 +96,12 @@ func TestReassignNeedsAssignerConsent(t *testing.T) {
 		t.Errorf("he who has it now knows %+v", got)
 	}
 	// A task cannot be reassigned to a person who delegated it, because that would form a cycle.
-	w.wantRefusal(t, meeting.DelegationCycle, staff, task.Reassign{Ref: taskRef, Step: "p2", To: newParty(leadAssignee), Text: "Không đúng việc"})
+	w.wantRefusal(t, meeting.DelegationCycle, staff, task.Reassign{
+		Ref:  taskRef,
+		Step: "p2",
+		To:   newParty(leadAssignee),
+		Text: "Không đúng việc",
+	})
 	w.mustDo(t, staff, task.Reassign{Ref: taskRef, Step: "p3", To: newParty(junior), Text: "Không đúng việc"})
 	decline := task.Decline{Ref: taskRef, Request: "p3", Text: "Đồng chí làm"}
 	w.mustDo(t, chair, decline)
@@ -117,7 +130,8 @@ func TestSubtasks(t *testing.T) {
 	w.wantRefusal(t, meeting.DelegationCycle, leadAssignee, part("c", "t1", chair), part("c", "t1", leadAssignee))
 	w.wantRefusal(t, meeting.DelegationCycle, staff, part("c", "a", leadAssignee), part("c", "a", chair))
 	w.wantRefusal(t, meeting.NotFound, staff, part("c", "t1", junior))
-	w.wantRefusal(t, meeting.DelegationCycle, leadAssignee, task.Reassign{Ref: task.Ref{Task: "a"}, To: newParty(chair)}) // not even by its assigner
+	// not even by its assigner
+	w.wantRefusal(t, meeting.DelegationCycle, leadAssignee, task.Reassign{Ref: task.Ref{Task: "a"}, To: newParty(chair)})
 	w.mustDo(t, staff, part("aa", "a", junior))
 	w.mustDo(t, leadAssignee, task.Confirm{Ref: task.Ref{Task: "b"}})
 	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h1")})
@@ -144,11 +158,26 @@ func TestSubtaskLimits(t *testing.T) {
 		parent = c.Task
 		who = next
 	}
-	w.wantRefusal(t, meeting.TooMany, who, task.Assign{Ref: task.Ref{Task: "x"}, Description: "Phần", Assignee: newParty("y"), Parent: parent})
+	w.wantRefusal(t, meeting.TooMany, who, task.Assign{
+		Ref:         task.Ref{Task: "x"},
+		Description: "Phần",
+		Assignee:    newParty("y"),
+		Parent:      parent,
+	})
 	for n := range task.MaxTasksInTree - task.MaxDepth {
-		w.mustDo(t, leadAssignee, task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("w", n))}, Description: "Phần", Assignee: newParty(staff), Parent: "t1"})
+		w.mustDo(t, leadAssignee, task.Assign{
+			Ref:         task.Ref{Task: task.ID(fmt.Sprint("w", n))},
+			Description: "Phần",
+			Assignee:    newParty(staff),
+			Parent:      "t1",
+		})
 	}
-	w.wantRefusal(t, meeting.TooMany, leadAssignee, task.Assign{Ref: task.Ref{Task: "x"}, Description: "Phần", Assignee: newParty(staff), Parent: "t1"})
+	w.wantRefusal(t, meeting.TooMany, leadAssignee, task.Assign{
+		Ref:         task.Ref{Task: "x"},
+		Description: "Phần",
+		Assignee:    newParty(staff),
+		Parent:      "t1",
+	})
 }
 
 // Every task can still be completed after someone is removed from the roster.
@@ -204,8 +233,17 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 	huge := task.File{Hash: strings.Repeat("a", 64), Name: "phim.mp4", Bytes: 1 << 30}
 	w.wantRefusal(t, meeting.Invalid, leadAssignee, task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: []task.File{huge}}},
 		task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: []task.File{{Hash: "../x", Name: "a"}}}})
-	w.wantRefusal(t, meeting.NeedsReason, leadAssignee, task.Report{Ref: taskRef, Message: newMessage("s")}, task.SetDue{Ref: taskRef, Step: "s", Due: "2026-12-31"})
-	w.wantRefusal(t, meeting.TooMany, leadAssignee, task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: make([]task.File, task.MaxFiles+1)}})
+	w.wantRefusal(
+		t,
+		meeting.NeedsReason,
+		leadAssignee,
+		task.Report{Ref: taskRef, Message: newMessage("s")},
+		task.SetDue{Ref: taskRef, Step: "s", Due: "2026-12-31"},
+	)
+	w.wantRefusal(t, meeting.TooMany, leadAssignee, task.Report{
+		Ref:     taskRef,
+		Message: task.Message{Step: "s", Files: make([]task.File, task.MaxFiles+1)},
+	})
 	chatty := newFixtureWithTask(t)
 	novel := task.Report{Ref: taskRef, Message: newMessage("r", "Đang làm")}
 	for n := range task.MaxRecentSteps {
@@ -249,7 +287,14 @@ func TestDueDateIsCheckedAgainstIssueTime(t *testing.T) {
 func TestClerkCannotReviewOwnTask(t *testing.T) {
 	w := newFixture()
 	w.mustDo(t, clerk, task.Assign{Ref: taskRef, Description: "Rà soát", Assignee: newParty(clerk), Assigner: newParty(chair)})
-	w.wantRefusal(t, meeting.NotAllowed, clerk, task.Confirm{Ref: taskRef}, task.Withdraw{Ref: taskRef, Text: "Không cần"}, task.Amend{Ref: taskRef, Description: "Việc khác"})
+	w.wantRefusal(
+		t,
+		meeting.NotAllowed,
+		clerk,
+		task.Confirm{Ref: taskRef},
+		task.Withdraw{Ref: taskRef, Text: "Không cần"},
+		task.Amend{Ref: taskRef, Description: "Việc khác"},
+	)
 	w.mustDo(t, clerk, task.SetDue{Ref: taskRef, Step: "w", Due: "2026-12-31", Text: "Chờ số liệu"})
 	if got := w.task(t, "t1"); got.Due != "" || got.Extension.IsZero() {
 		t.Errorf("he gives himself time: %+v", got)
@@ -261,7 +306,11 @@ func TestClerkCannotReviewOwnTask(t *testing.T) {
 // A self-assigned task needs no acceptance, and no reminder to accept it.
 func TestSelfAssignedTaskIsAccepted(t *testing.T) {
 	w := newFixture()
-	w.mustDo(t, chair, task.Assign{Ref: taskRef, Description: "Đọc báo cáo", Assignee: newParty(chair)}, task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Đọc", Assignee: newParty(leadAssignee)})
+	w.mustDo(t, chair, task.Assign{Ref: taskRef, Description: "Đọc báo cáo", Assignee: newParty(chair)}, task.Assign{
+		Ref:         task.Ref{Task: "t2"},
+		Description: "Đọc",
+		Assignee:    newParty(leadAssignee),
+	})
 	w.mustDo(t, chair, task.Reassign{Ref: task.Ref{Task: "t2"}, To: newParty(chair)})
 	for _, id := range []task.ID{"t1", "t2"} {
 		if got := w.task(t, id); got.State != task.Accepted {

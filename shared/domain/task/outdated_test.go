@@ -18,13 +18,21 @@ func TestTaskIsOutdatedUntilItIsConfirmed(t *testing.T) {
 	} {
 		ref := task.Ref{Task: "t"}
 		chair := task.Actor{Person: "chair"}
-		assigned := task.Event{By: "chair", Body: task.Assigned{Ref: ref, Description: description, Assigner: task.Party{Person: "chair"},
-			Assignee: task.Party{Person: "nam"}, Source: task.Source{Meeting: "m", Item: "i", Conclusion: 1}}}
+		assigned := task.Event{By: "chair", Body: task.Assigned{
+			Ref:         ref,
+			Description: description,
+			Assigner:    task.Party{Person: "chair"},
+			Assignee:    task.Party{Person: "nam"},
+			Source:      task.Source{Meeting: "m", Item: "i", Conclusion: 1},
+		}}
 		list := task.Apply(task.List{}, assigned)
 		if x, _ := list.Task("t"); x.IsOutdated(revisions) != want {
 			t.Errorf("%q: want outdated = %t", description, want)
 		}
-		for _, c := range []task.Command{task.Amend{Ref: ref, Description: description, Conclusion: 2}, task.Withdraw{Ref: ref, Text: "Bỏ"}} {
+		for _, c := range []task.Command{
+			task.Amend{Ref: ref, Description: description, Conclusion: 2},
+			task.Withdraw{Ref: ref, Text: "Bỏ"},
+		} {
 			events, err := task.Decide(list, chair, c, assigned.At)
 			if x, _ := task.Apply(list, events...).Task("t"); err != nil || x.IsOutdated(revisions) {
 				t.Errorf("%q is outdated after %s (%v)", description, c.Kind(), err)

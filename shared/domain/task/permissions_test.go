@@ -15,7 +15,13 @@ import (
 // sampleCommands returns one valid command of each kind.
 func sampleCommands() []task.Command {
 	return []task.Command{
-		task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Báo cáo tiến độ", Due: "2026-12-10", Assignee: newParty(staff), IssuedAt: noon},
+		task.Assign{
+			Ref:         task.Ref{Task: "t2"},
+			Description: "Báo cáo tiến độ",
+			Due:         "2026-12-10",
+			Assignee:    newParty(staff),
+			IssuedAt:    noon,
+		},
 		task.Assign{Ref: task.Ref{Task: "t3"}, Description: "Rà soát số liệu", Assignee: newParty(staff), Parent: "t1"},
 		task.Accept{Ref: taskRef},
 		task.Report{Ref: taskRef, Message: newMessage("s1", "Đã xong phần một")},
@@ -37,7 +43,9 @@ func sampleCommands() []task.Command {
 // The golden file lists the permissions in each state. Change that file only when a permission is meant to change.
 func TestPermissionMatrix(t *testing.T) {
 	var out strings.Builder
-	for _, state := range []string{"given", "accepted", "asked for more time", "handed in", "confirmed", "withdrawn", "the giver has left"} {
+	for _, state := range []string{
+		"given", "accepted", "asked for more time", "handed in", "confirmed", "withdrawn", "the giver has left",
+	} {
 		fmt.Fprintf(&out, "== %s\n%-16s", state, "")
 		for _, who := range allPeople {
 			fmt.Fprintf(&out, "%-14s", who)

@@ -29,7 +29,14 @@ func genCommand(t *rapid.T) task.Command {
 	said := newMessage(id("s1", "s2", "s3", "s4"), text)
 	switch rapid.IntRange(0, 16).Draw(t, "kind") {
 	case 0, 1:
-		return task.Assign{Ref: on, Description: "Việc", Due: day, Assignee: who(), Helpers: []task.Party{who(), who()}, Parent: task.ID(id("", "t1", "t2"))}
+		return task.Assign{
+			Ref:         on,
+			Description: "Việc",
+			Due:         day,
+			Assignee:    who(),
+			Helpers:     []task.Party{who(), who()},
+			Parent:      task.ID(id("", "t1", "t2")),
+		}
 	case 2:
 		return task.Accept{Ref: on}
 	case 3:
@@ -59,7 +66,10 @@ func genCommand(t *rapid.T) task.Command {
 }
 
 // runRandomCommands runs random commands by random actors and calls afterEach after each command.
-func runRandomCommands(t *rapid.T, afterEach func(w *fixture, before task.List, who task.PersonID, c task.Command, events []task.Event, err error)) *fixture {
+func runRandomCommands(
+	t *rapid.T,
+	afterEach func(w *fixture, before task.List, who task.PersonID, c task.Command, events []task.Event, err error),
+) *fixture {
 	w := newFixtureWithTask(t)
 	for range rapid.IntRange(1, 30).Draw(t, "commands") {
 		who := rapid.SampledFrom(append([]task.PersonID{""}, allPeople...)).Draw(t, "actor")
@@ -180,7 +190,11 @@ func TestListSizeIsBounded(t *testing.T) {
 		long.UpdatedAt = noon.Add(time.Duration(n) * time.Minute)
 		all = append(all, long)
 	}
-	b := task.Apply(task.NewList(all...), task.Event{By: chair, At: noon.Add(time.Hour * 9), Body: task.Assigned{Ref: taskRef, Description: "Việc", Assigner: newParty(chair), Assignee: newParty(leadAssignee)}})
+	b := task.Apply(task.NewList(all...), task.Event{
+		By:   chair,
+		At:   noon.Add(time.Hour * 9),
+		Body: task.Assigned{Ref: taskRef, Description: "Việc", Assigner: newParty(chair), Assignee: newParty(leadAssignee)},
+	})
 	if size := len(snapshot(t, b)); size > task.MaxListSize+100 || b.Len() != 61 {
 		t.Errorf("%d bytes, %d tasks", size, b.Len())
 	}
@@ -197,7 +211,11 @@ func TestListEvictsOldestFinishedTasks(t *testing.T) {
 	for n := range 300 {
 		on := task.Ref{Task: task.ID(fmt.Sprintf("t%03d", n))}
 		at := noon.Add(time.Duration(n) * time.Minute)
-		all = append(all, task.Event{By: chair, At: at, Body: task.Assigned{Ref: on, Description: "Việc", Assigner: newParty(chair), Assignee: newParty(leadAssignee)}})
+		all = append(all, task.Event{
+			By:   chair,
+			At:   at,
+			Body: task.Assigned{Ref: on, Description: "Việc", Assigner: newParty(chair), Assignee: newParty(leadAssignee)},
+		})
 		if n != 0 {
 			all = append(all, task.Event{By: chair, At: at, Body: task.TaskConfirmed{Ref: on}})
 		}

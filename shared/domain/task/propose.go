@@ -255,7 +255,9 @@ func splitSentences(conclusion string) (out []string) {
 	runes := []rune(conclusion)
 	from := 0
 	cut := func(to int) {
-		s := strings.TrimSpace(strings.TrimLeftFunc(string(runes[from:to]), func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("-–•+*", r) }))
+		s := strings.TrimSpace(strings.TrimLeftFunc(string(runes[from:to]), func(r rune) bool {
+			return unicode.IsSpace(r) || strings.ContainsRune("-–•+*", r)
+		}))
 		if s != "" {
 			out = append(out, s)
 		}
@@ -316,5 +318,8 @@ func (t Task) DescriptionStatesDue() bool {
 
 // IsStatedIn reports whether a conclusion contains the task's description, ignoring white space and its final punctuation.
 func (t Task) IsStatedIn(conclusion string) bool {
-	return strings.Contains(strings.Join(strings.Fields(conclusion), " "), strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;"))
+	return strings.Contains(
+		strings.Join(strings.Fields(conclusion), " "),
+		strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;"),
+	)
 }

@@ -27,7 +27,17 @@ var quantityUnit = regexp.MustCompile(`^ ?(ngày|tuần|tháng|km|%|triệu|tỷ
 
 // deadlineWords are the words, such as "trước" (before), that mark the following date as a due date and not as a
 // document's issue date.
-var deadlineWords = []string{text.LowerWithAccents("trước"), text.LowerWithAccents("chậm nhất"), text.LowerWithAccents("muộn nhất"), "hạn ", "hạn:", text.LowerWithAccents("hoàn thành"), text.LowerWithAccents("xong"), text.LowerWithAccents("trong"), text.LowerWithAccents("đến hết")}
+var deadlineWords = []string{
+	text.LowerWithAccents("trước"),
+	text.LowerWithAccents("chậm nhất"),
+	text.LowerWithAccents("muộn nhất"),
+	"hạn ",
+	"hạn:",
+	text.LowerWithAccents("hoàn thành"),
+	text.LowerWithAccents("xong"),
+	text.LowerWithAccents("trong"),
+	text.LowerWithAccents("đến hết"),
+}
 
 // deadlineWordSearchBytes is how many bytes before a date are searched for a word such as "trước" (before). It leaves
 // room for a time of day and a weekday, as in "trước 14 giờ 00, thứ Sáu, ngày".

@@ -10,9 +10,12 @@ import (
 )
 
 var testPeople = []roster.Person{
-	{ID: "tc2", Name: "Đỗ Thị Hòa", Unit: "Sở Tài chính", Order: 30}, {ID: "tc", Name: "Lê Văn Bình", Unit: "Sở Tài chính", Order: 20},
-	{ID: "xd", Name: "Phạm Thị Chi", Unit: "Sở Xây dựng", Order: 21}, {ID: "nv", Name: "Sở Nội vụ", Order: 22},
-	{ID: "vp", Name: "Văn phòng Ủy ban nhân dân thành phố", Order: 23}, {ID: "tm", Name: "Ngô Văn Sáu", Unit: "Ủy ban nhân dân phường Tân Mai", Order: 40},
+	{ID: "tc2", Name: "Đỗ Thị Hòa", Unit: "Sở Tài chính", Order: 30},
+	{ID: "tc", Name: "Lê Văn Bình", Unit: "Sở Tài chính", Order: 20},
+	{ID: "xd", Name: "Phạm Thị Chi", Unit: "Sở Xây dựng", Order: 21},
+	{ID: "nv", Name: "Sở Nội vụ", Order: 22},
+	{ID: "vp", Name: "Văn phòng Ủy ban nhân dân thành phố", Order: 23},
+	{ID: "tm", Name: "Ngô Văn Sáu", Unit: "Ủy ban nhân dân phường Tân Mai", Order: 40},
 	{ID: "wall", Kind: roster.KindProjector, Name: "Màn hình chung"},
 }
 
@@ -98,8 +101,16 @@ func FuzzPropose(f *testing.F) {
 func TestProposalFindsAPersonByGivenName(t *testing.T) {
 	people := []roster.Person{{ID: "mai", Name: "Trần Thị Mai"}, {ID: "uyen", Name: "Mai Thị Uyên"}, {ID: "thu", Name: "Lê Anh Thư"},
 		{ID: "chanh", Name: "Võ Văn Chánh"}, {ID: "ha", Name: "Lê Thu Hà"}, {ID: "ha2", Name: "Vũ Mạnh Hà"}}
-	for name, want := range map[string]task.PersonID{"đ/c Mai": "mai", "bà Mai,": "mai", "đ/c Mai Thị Uyên": "uyen", "đồng chí Thu Hà": "ha",
-		"đ/c Hà": "", "đồng chí Thư ký": "", "đồng chí Chánh văn phòng": "", "ông Mai Văn Lạ": ""} {
+	for name, want := range map[string]task.PersonID{
+		"đ/c Mai":                  "mai",
+		"bà Mai,":                  "mai",
+		"đ/c Mai Thị Uyên":         "uyen",
+		"đồng chí Thu Hà":          "ha",
+		"đ/c Hà":                   "",
+		"đồng chí Thư ký":          "",
+		"đồng chí Chánh văn phòng": "",
+		"ông Mai Văn Lạ":           "",
+	} {
 		got := task.ProposeFromConclusion("Giao "+name+" chỉ đạo sửa đường", people, "2027-01-02")
 		if len(got) != 1 || got[0].Assignee != want {
 			t.Errorf("%s: got %+v, want %q", name, got, want)

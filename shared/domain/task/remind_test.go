@@ -37,7 +37,15 @@ var reasonNames = map[task.ReminderReason]string{
 }
 
 func acceptedTask(due string) task.Task {
-	return task.Task{ID: "t1", Due: due, Assigner: newParty(chair), Assignee: newParty(leadAssignee), AssignedAt: parseTime("2027-01-04 10:00"), State: task.Accepted, Since: parseTime("2027-01-04 11:00")}
+	return task.Task{
+		ID:         "t1",
+		Due:        due,
+		Assigner:   newParty(chair),
+		Assignee:   newParty(leadAssignee),
+		AssignedAt: parseTime("2027-01-04 10:00"),
+		State:      task.Accepted,
+		Since:      parseTime("2027-01-04 11:00"),
+	}
 }
 
 func TestRemindersBeforeTheNewYear(t *testing.T) {
@@ -45,9 +53,19 @@ func TestRemindersBeforeTheNewYear(t *testing.T) {
 	// February, the last working day before the holidays.
 	x := acceptedTask("2027-02-12")
 	for run, want := range map[string]string{
-		"2027-01-28 07:29": "", "2027-01-29 07:30": "lead soon 5", "2027-02-01 09:00": "", "2027-02-03 07:30": "lead soon 2",
-		"2027-02-04 09:00": "", "2027-02-08 09:00": "", "2027-02-11 09:00": "", "2027-02-12 07:30": "lead today 0",
-		"2027-02-15 07:30": "lead late 1", "2027-02-16 07:30": "", "2027-02-17 07:30": "chair overdue 3", "2027-02-22 07:30": "lead late 6", "2027-02-24 07:30": "chair overdue 8",
+		"2027-01-28 07:29": "",
+		"2027-01-29 07:30": "lead soon 5",
+		"2027-02-01 09:00": "",
+		"2027-02-03 07:30": "lead soon 2",
+		"2027-02-04 09:00": "",
+		"2027-02-08 09:00": "",
+		"2027-02-11 09:00": "",
+		"2027-02-12 07:30": "lead today 0",
+		"2027-02-15 07:30": "lead late 1",
+		"2027-02-16 07:30": "",
+		"2027-02-17 07:30": "chair overdue 3",
+		"2027-02-22 07:30": "lead late 6",
+		"2027-02-24 07:30": "chair overdue 8",
 	} {
 		before := parseTime(run).Add(-24 * time.Hour).Add(time.Minute)
 		if got := formatRemindersOfRuns(x, before.In(time.FixedZone("", 7*3600)).Format("2006-01-02 15:04"), run); got != want {
@@ -99,8 +117,14 @@ func TestPersonWhoMustRespondIsReminded(t *testing.T) {
 			x.State = task.Submitted
 			x.Since = since
 		}, "; chair judge 2; ; chair judge 7"},
-		"a question":         {func(x *task.Task) { x.Question = task.RequestToAssigner{ID: "q", At: since} }, "; chair reply 2; ; chair reply 7"},
-		"more time":          {func(x *task.Task) { x.Extension = task.RequestToAssigner{ID: "q", At: since} }, "; chair reply 2; ; chair reply 7"},
+		"a question": {
+			func(x *task.Task) { x.Question = task.RequestToAssigner{ID: "q", At: since} },
+			"; chair reply 2; ; chair reply 7",
+		},
+		"more time": {
+			func(x *task.Task) { x.Extension = task.RequestToAssigner{ID: "q", At: since} },
+			"; chair reply 2; ; chair reply 7",
+		},
 		"who led it is gone": {func(x *task.Task) { x.Assignee.RemovedAt = since }, "chair leaderless 1; ; chair leaderless 4; "},
 		"its own rules": {func(x *task.Task) {
 			x.State = task.Open
@@ -153,12 +177,20 @@ func TestRemindersAreSentExactlyOnce(t *testing.T) {
 }
 
 func assigneeIsReminded(x task.Task, after, now time.Time) bool {
-	return slices.ContainsFunc(task.Reminders(x, task.DefaultReminderRules, testSchedule, after, now), func(r task.Reminder) bool { return r.To == leadAssignee })
+	return slices.ContainsFunc(
+		task.Reminders(x, task.DefaultReminderRules, testSchedule, after, now),
+		func(r task.Reminder) bool { return r.To == leadAssignee },
+	)
 }
 
 func TestDigestsHaveTheMostUrgentFirst(t *testing.T) {
 	got := task.GroupRemindersByPerson([]task.Reminder{
-		{leadAssignee, "a", task.DueSoon, 5}, {chair, "b", task.Escalated, 3}, {leadAssignee, "c", task.PastDue, 1}, {leadAssignee, "d", task.DueSoon, 2}, {leadAssignee, "e", task.PastDue, 9}, {leadAssignee, "f", task.DueToday, 0},
+		{leadAssignee, "a", task.DueSoon, 5},
+		{chair, "b", task.Escalated, 3},
+		{leadAssignee, "c", task.PastDue, 1},
+		{leadAssignee, "d", task.DueSoon, 2},
+		{leadAssignee, "e", task.PastDue, 9},
+		{leadAssignee, "f", task.DueToday, 0},
 	})
 	order := ""
 	for _, d := range got {
@@ -194,8 +226,12 @@ func TestQuietHours(t *testing.T) {
 		q        task.QuietHours
 		at, want string
 	}{
-		{night, "2027-01-12 20:59", "2027-01-12 20:59"}, {night, "2027-01-12 21:00", "2027-01-13 06:00"}, {night, "2027-01-13 05:59", "2027-01-13 06:00"},
-		{night, "2027-01-13 06:00", "2027-01-13 06:00"}, {noonRest, "2027-01-13 12:30", "2027-01-13 13:00"}, {noonRest, "2027-01-13 13:00", "2027-01-13 13:00"},
+		{night, "2027-01-12 20:59", "2027-01-12 20:59"},
+		{night, "2027-01-12 21:00", "2027-01-13 06:00"},
+		{night, "2027-01-13 05:59", "2027-01-13 06:00"},
+		{night, "2027-01-13 06:00", "2027-01-13 06:00"},
+		{noonRest, "2027-01-13 12:30", "2027-01-13 13:00"},
+		{noonRest, "2027-01-13 13:00", "2027-01-13 13:00"},
 		{task.QuietHours{}, "2027-01-13 00:00", "2027-01-13 00:00"},
 	} {
 		if got := c.q.NextAllowedTime(parseTime(c.at)); !got.Equal(parseTime(c.want)) {
@@ -215,7 +251,13 @@ func BenchmarkReminders(b *testing.B) {
 		m := task.NewReminderSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
 		var out []task.Reminder
 		for _, x := range all {
-			out = append(out, task.Reminders(x, task.DefaultReminderRules, m, parseTime("2027-01-14 12:00"), parseTime("2027-01-15 12:00"))...)
+			out = append(out, task.Reminders(
+				x,
+				task.DefaultReminderRules,
+				m,
+				parseTime("2027-01-14 12:00"),
+				parseTime("2027-01-15 12:00"),
+			)...)
 		}
 		if len(task.GroupRemindersByPerson(out)) != 2 {
 			b.Fatal("nobody is told")

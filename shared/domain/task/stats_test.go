@@ -15,11 +15,19 @@ func TestComputeStats(t *testing.T) {
 		return time.Date(2027, month, day, 9, 0, 0, 0, workday.VietnamTimeZone)
 	}
 	x := func(unit, due string, given time.Time, state task.State, handed time.Time) task.Task {
-		return task.Task{Due: due, AssignedAt: given, State: state, Since: at(3, 9), Assignee: task.Party{Unit: unit}, Result: task.HistoryStep{At: handed}}
+		return task.Task{
+			Due:        due,
+			AssignedAt: given,
+			State:      state,
+			Since:      at(3, 9),
+			Assignee:   task.Party{Unit: unit},
+			Result:     task.HistoryStep{At: handed},
+		}
 	}
 	none := time.Time{}
 	all := []task.Task{
-		x("Sở Tài chính", "2027-03-05", at(2, 1), task.Confirmed, at(3, 5)),                     // submitted on the due date, confirmed later
+		// submitted on the due date, confirmed later
+		x("Sở Tài chính", "2027-03-05", at(2, 1), task.Confirmed, at(3, 5)),
 		x("Sở Tài chính", "2027-03-06", at(2, 2), task.Confirmed, at(3, 8)),                     // a Saturday counts as the Monday
 		x("Sở Tài chính", "2027-03-05", at(2, 3), task.Confirmed, at(3, 8)),                     // too late
 		x("Sở Tài chính", "2027-03-05", at(2, 4), task.Submitted, at(3, 4)),                     // awaiting only the assigner

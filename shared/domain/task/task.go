@@ -57,7 +57,13 @@ type Party struct {
 // PartyOf returns a person on the roster as a party, with their present position and unit.
 func PartyOf(room roster.State, person PersonID) Party {
 	p := room.People[person]
-	return Party{Person: p.ID, Name: p.Name, Position: p.Position, Unit: p.Unit, UnitID: room.Org.PostOn(person, room.Day).Unit.ID}
+	return Party{
+		Person:   p.ID,
+		Name:     p.Name,
+		Position: p.Position,
+		Unit:     p.Unit,
+		UnitID:   room.Org.PostOn(person, room.Day).Unit.ID,
+	}
 }
 
 // WithUnitNames returns the task with the present names of its parties' units.

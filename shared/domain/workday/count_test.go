@@ -6,7 +6,13 @@ import (
 )
 
 func TestIndexAgreesWithCalendar(t *testing.T) {
-	entered := Calendar{2028: {OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2028-01-25", "2028-01-26"}, ExtraWorkingDates: []string{"2028-02-05"}}}
+	entered := Calendar{
+		2028: {
+			OfficialNotice:    "Thông báo số 12/TB-BNV",
+			DatesOff:          []string{"2028-01-25", "2028-01-26"},
+			ExtraWorkingDates: []string{"2028-02-05"},
+		},
+	}
 	for _, c := range []Calendar{defaultCalendar, entered} {
 		from := parseDay("2026-01-01")
 		to := parseDay("2028-12-31")

@@ -148,8 +148,14 @@ const cultureDayFirstYear = 2026
 type holidayAdjustment struct{ extraDaysOff, extraWorkingDays []monthDay }
 
 var holidayAdjustmentsByYear = map[int]holidayAdjustment{
-	2026: {extraDaysOff: []monthDay{{time.January, 2}, {time.August, 31}}, extraWorkingDays: []monthDay{{time.January, 10}, {time.August, 22}}},
-	2027: {extraDaysOff: []monthDay{{time.February, 4}, {time.September, 3}}, extraWorkingDays: []monthDay{{time.February, 11}, {time.September, 1}}},
+	2026: {
+		extraDaysOff:     []monthDay{{time.January, 2}, {time.August, 31}},
+		extraWorkingDays: []monthDay{{time.January, 10}, {time.August, 22}},
+	},
+	2027: {
+		extraDaysOff:     []monthDay{{time.February, 4}, {time.September, 3}},
+		extraWorkingDays: []monthDay{{time.February, 11}, {time.September, 1}},
+	},
 }
 
 // lunarHolidayDates are a year's lunar holidays: New Year's Day and the Hùng Kings' anniversary (10th day of the 3rd

@@ -18,30 +18,63 @@ func parseDay(s string) time.Time {
 
 func TestWorkingDays(t *testing.T) {
 	for date, want := range map[string]bool{
-		"2026-11-25": true, "2026-11-28": false, "2026-11-29": false,
-		"2026-01-01": false, "2026-04-30": false, "2026-05-01": false, "2026-09-01": false, "2026-09-02": false, "2026-09-03": true,
-		"2026-11-24": false, "2027-11-24": false, "2029-11-26": false,
+		"2026-11-25": true,
+		"2026-11-28": false,
+		"2026-11-29": false,
+		"2026-01-01": false,
+		"2026-04-30": false,
+		"2026-05-01": false,
+		"2026-09-01": false,
+		"2026-09-02": false,
+		"2026-09-03": true,
+		"2026-11-24": false,
+		"2027-11-24": false,
+		"2029-11-26": false,
 		// Swapped days: a Monday is off and a Saturday is a working day instead.
-		"2026-08-31": false, "2026-08-22": true, "2026-01-02": false, "2026-01-10": true,
+		"2026-08-31": false,
+		"2026-08-22": true,
+		"2026-01-02": false,
+		"2026-01-10": true,
 		// New Year's Day is 17 February: the day before it, the day itself and the next three days are off.
-		"2026-02-13": true, "2026-02-16": false, "2026-02-17": false, "2026-02-20": false, "2026-02-23": true,
+		"2026-02-13": true,
+		"2026-02-16": false,
+		"2026-02-17": false,
+		"2026-02-20": false,
+		"2026-02-23": true,
 		// The Hùng Kings' day is a Sunday, so Monday is off.
-		"2026-04-26": false, "2026-04-27": false, "2026-04-28": true,
+		"2026-04-26": false,
+		"2026-04-27": false,
+		"2026-04-28": true,
 		// Lunar New Year 2027 is on a Saturday. The days off are 4 to 10 February and 2 and 3 September.
-		"2027-02-03": true, "2027-02-04": false, "2027-02-05": false, "2027-02-09": false, "2027-02-10": false, "2027-02-11": true, "2027-02-12": true,
-		"2027-09-01": true, "2027-09-02": false, "2027-09-03": false,
+		"2027-02-03": true,
+		"2027-02-04": false,
+		"2027-02-05": false,
+		"2027-02-09": false,
+		"2027-02-10": false,
+		"2027-02-11": true,
+		"2027-02-12": true,
+		"2027-09-01": true,
+		"2027-09-02": false,
+		"2027-09-03": false,
 		// Lunar New Year is on 23 January 2031 and on 8 February 2035.
-		"2031-01-23": false, "2031-01-24": false, "2035-02-08": false, "2035-04-17": false,
+		"2031-01-23": false,
+		"2031-01-24": false,
+		"2035-02-08": false,
+		"2035-04-17": false,
 		// The holiday on 1 May 2027 is a Saturday, so the following Monday is off.
-		"2027-05-03": false, "2027-05-04": true,
+		"2027-05-03": false,
+		"2027-05-04": true,
 		// The table has no lunar holidays for 2045.
-		"2045-01-02": false, "2045-01-03": true,
+		"2045-01-02": false,
+		"2045-01-03": true,
 	} {
 		if got := defaultCalendar.Is(parseDay(date)); got != want {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
-	if defaultCalendar.HasHolidaySchedule(parseDay("2028-01-01")) || !defaultCalendar.HasHolidaySchedule(parseDay("2026-01-01")) || !defaultCalendar.HasHolidaySchedule(parseDay("2027-12-31")) {
+	if defaultCalendar.HasHolidaySchedule(parseDay("2028-01-01")) ||
+		!defaultCalendar.HasHolidaySchedule(parseDay("2026-01-01")) ||
+		!defaultCalendar.HasHolidaySchedule(parseDay("2027-12-31")) {
 		t.Error("years that are known")
 	}
 }
@@ -83,9 +116,21 @@ func TestDaysUseVietnamTime(t *testing.T) {
 // A holiday schedule that the office enters for a year completely replaces the built-in holidays of that year. Other
 // years are not affected.
 func TestCustomScheduleReplacesBuiltinHolidays(t *testing.T) {
-	c := Calendar{2028: {OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2028-01-25", "2028-01-26"}, ExtraWorkingDates: []string{"2028-02-05"}}}
+	c := Calendar{
+		2028: {
+			OfficialNotice:    "Thông báo số 12/TB-BNV",
+			DatesOff:          []string{"2028-01-25", "2028-01-26"},
+			ExtraWorkingDates: []string{"2028-02-05"},
+		},
+	}
 	for date, want := range map[string]bool{
-		"2028-01-25": false, "2028-01-27": true, "2028-02-05": true, "2028-02-06": false, "2028-09-01": true, "2029-09-03": false, "2027-02-04": false,
+		"2028-01-25": false,
+		"2028-01-27": true,
+		"2028-02-05": true,
+		"2028-02-06": false,
+		"2028-09-01": true,
+		"2029-09-03": false,
+		"2027-02-04": false,
 	} {
 		if got := c.Is(parseDay(date)); got != want {
 			t.Errorf("%s is a working day: %t", date, got)

@@ -106,14 +106,26 @@ type fileIndexEntry struct {
 
 // newStore indexes the backend's files. If listing fails, the store starts empty.
 func newStore(b storageBackend, maxBytes int64, now func() time.Time) *Store {
-	s := &Store{backend: b, maxBytes: maxBytes, now: now, indexByFileName: map[string]*fileIndexEntry{}, undeletedPages: map[string]bool{},
-		protectedDocsByNamespace: map[string]map[string]bool{}, retainedDocsByNamespace: map[string]map[string]bool{}}
+	s := &Store{
+		backend:                  b,
+		maxBytes:                 maxBytes,
+		now:                      now,
+		indexByFileName:          map[string]*fileIndexEntry{},
+		undeletedPages:           map[string]bool{},
+		protectedDocsByNamespace: map[string]map[string]bool{},
+		retainedDocsByNamespace:  map[string]map[string]bool{},
+	}
 	all, err := b.list()
 	if err != nil {
 		return s
 	}
 	for _, e := range all {
-		f := &fileIndexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed, evictable: isPageFileName(e.name)}
+		f := &fileIndexEntry{
+			size:            e.size,
+			lastUsed:        e.lastUsed,
+			lastUsedSavedAt: e.lastUsed,
+			evictable:       isPageFileName(e.name),
+		}
 		s.indexByFileName[e.name] = f
 		if f.evictable {
 			s.totalPageBytes += f.size

@@ -55,7 +55,10 @@ func TestSaveAndLoad(t *testing.T) {
 
 func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 	clock := time.Unix(1_000_000, 0)
-	s := newStore(&memoryBackend{files: map[string][]byte{}}, 50_000, func() time.Time { clock = clock.Add(time.Second); return clock })
+	s := newStore(&memoryBackend{files: map[string][]byte{}}, 50_000, func() time.Time {
+		clock = clock.Add(time.Second)
+		return clock
+	})
 	a := s.Area("x")
 	a.ProtectFromEviction([]string{"open"})
 	page := make([]byte, 1000)
@@ -112,7 +115,10 @@ func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 	for n := range 200 {
 		put("open", fmt.Sprintf("%s1-25600-%d-0", TileNamePrefix, n))
 	}
-	if s.CachedPageBytes() > 50_000 || !a.HasDocumentPart("open", "p1-800") || !a.HasDocumentPart("open", TileNamePrefix+"1-25600-199-0") || a.HasDocumentPart("open", TileNamePrefix+"1-25600-0-0") {
+	if s.CachedPageBytes() > 50_000 ||
+		!a.HasDocumentPart("open", "p1-800") ||
+		!a.HasDocumentPart("open", TileNamePrefix+"1-25600-199-0") ||
+		a.HasDocumentPart("open", TileNamePrefix+"1-25600-0-0") {
 		t.Errorf("%d bytes; the page %v, the newest tile %v, the oldest %v", s.CachedPageBytes(), a.HasDocumentPart("open", "p1-800"),
 			a.HasDocumentPart("open", TileNamePrefix+"1-25600-199-0"), a.HasDocumentPart("open", TileNamePrefix+"1-25600-0-0"))
 	}
@@ -285,7 +291,12 @@ func TestDataSurvivesReopen(t *testing.T) {
 		if !s.IsPersistent() {
 			t.Error("the store is not persistent")
 		}
-		err := errors.Join(a.PutDocumentPart("doc", "p1", []byte("page")), a.PutDocumentPart("doc", "info", []byte("about")), a.SaveRecordAsync("s", []byte("soon")), a.SaveRecord("r", []byte("record")))
+		err := errors.Join(
+			a.PutDocumentPart("doc", "p1", []byte("page")),
+			a.PutDocumentPart("doc", "info", []byte("about")),
+			a.SaveRecordAsync("s", []byte("soon")),
+			a.SaveRecord("r", []byte("record")),
+		)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -92,8 +92,13 @@ func openDatabase(name string) (d *database, err error) {
 		return nil, err
 	}
 	d = &database{
-		db: db, pageCache: newLRUCache(memoryCacheBytes), writeQueued: make(chan struct{}, 1), onWriteFailed: func(string) {},
-		smallFiles: map[string][]byte{}, sizeByFileName: map[string]int64{}, unwrittenPages: map[string][]byte{},
+		db:                  db,
+		pageCache:           newLRUCache(memoryCacheBytes),
+		writeQueued:         make(chan struct{}, 1),
+		onWriteFailed:       func(string) {},
+		smallFiles:          map[string][]byte{},
+		sizeByFileName:      map[string]int64{},
+		unwrittenPages:      map[string][]byte{},
 		changeSeqByFileName: map[string]uint64{},
 	}
 	d.queueShrunk.L = &d.mu

@@ -29,7 +29,13 @@ func TestTabsShareTheDatabase(t *testing.T) {
 	one, two := open(1<<20), open(1<<20)
 	a, b := one.Area("x"), two.Area("x")
 	other := two.Area("y")
-	err := errors.Join(a.SaveRecord("outbox/1", []byte("1")), b.PutDocumentPart("doc", "p1", []byte("page")), other.PutDocumentPart("doc", "p1", []byte("page")), b.SaveRecord("outbox/2", []byte("2")), other.SaveRecord("r", nil))
+	err := errors.Join(
+		a.SaveRecord("outbox/1", []byte("1")),
+		b.PutDocumentPart("doc", "p1", []byte("page")),
+		other.PutDocumentPart("doc", "p1", []byte("page")),
+		b.SaveRecord("outbox/2", []byte("2")),
+		other.SaveRecord("r", nil),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -39,7 +39,10 @@ func TestTempFilesAreCleanedUp(t *testing.T) {
 
 func TestCorruptFilesAreDeleted(t *testing.T) {
 	for name, spoil := range map[string]func([]byte) []byte{
-		"bit":   func(b []byte) []byte { b[len(b)-1] ^= 1; return b },
+		"bit": func(b []byte) []byte {
+			b[len(b)-1] ^= 1
+			return b
+		},
 		"short": func(b []byte) []byte { return b[:len(b)/2] },
 		"empty": func([]byte) []byte { return nil },
 		"other": func([]byte) []byte { return bytes.Repeat([]byte("x"), 100) },

@@ -136,7 +136,8 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	}
 	file := filepath.Join(place, found[0].Name())
 	aside := filepath.Join(t.TempDir(), "key")
-	if err := errors.Join(os.Rename(file, aside), os.Mkdir(file, 0o700)); err != nil { // the read fails with an error other than fs.ErrNotExist
+	if err := errors.Join(os.Rename(file, aside), os.Mkdir(file, 0o700)); err != nil {
+		// the read fails with an error other than fs.ErrNotExist
 		t.Fatal(err)
 	}
 	b := Open(dir, 1<<20).Area("x")

@@ -99,7 +99,10 @@ func awaitPromise(promise js.Value, timeout time.Duration) (js.Value, error) {
 		}
 	}
 	var kept, broken js.Func
-	release := func() { kept.Release(); broken.Release() }
+	release := func() {
+		kept.Release()
+		broken.Release()
+	}
 	kept = js.FuncOf(func(_ js.Value, args []js.Value) any {
 		v := js.Undefined()
 		if len(args) > 0 {

@@ -22,7 +22,9 @@ func TestUserKeyEncryptsAllButThePlainRecords(t *testing.T) {
 		notes, _ := c.area.LoadRecord("notes")
 		outbox, _ := c.area.LoadRecord("outbox/1")
 		page, _ := c.area.GetDocumentPart("d", "p")
-		if bytes.Contains(notes, secret) != c.notes || bytes.Contains(outbox, secret) != c.outbox || bytes.Contains(page, secret) != c.page {
+		if bytes.Contains(notes, secret) != c.notes ||
+			bytes.Contains(outbox, secret) != c.outbox ||
+			bytes.Contains(page, secret) != c.page {
 			t.Errorf("%s: the wrong values are readable", name)
 		}
 	}

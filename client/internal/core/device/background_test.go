@@ -15,10 +15,15 @@ import (
 
 func TestBackgroundMeetings(t *testing.T) {
 	v := session.View{MeetingList: []protocol.MeetingSummary{
-		{ID: "runs", Phase: "open"}, {ID: "tomorrow", Phase: "published", Starts: agendatest.CommandTime.Add(20 * time.Hour)},
-		{ID: "later", Phase: "published", Starts: agendatest.CommandTime.Add(15 * 24 * time.Hour)}, {ID: "past", Phase: "published", Starts: agendatest.CommandTime.Add(-49 * time.Hour)}, {ID: "draft", Phase: "draft", Starts: agendatest.CommandTime},
-		{ID: "was closed", Phase: "closed"}, {ID: "is closed", Phase: "closed"},
-		{ID: "new minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-time.Hour)}, {ID: "old minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-15 * 24 * time.Hour)},
+		{ID: "runs", Phase: "open"},
+		{ID: "tomorrow", Phase: "published", Starts: agendatest.CommandTime.Add(20 * time.Hour)},
+		{ID: "later", Phase: "published", Starts: agendatest.CommandTime.Add(15 * 24 * time.Hour)},
+		{ID: "past", Phase: "published", Starts: agendatest.CommandTime.Add(-49 * time.Hour)},
+		{ID: "draft", Phase: "draft", Starts: agendatest.CommandTime},
+		{ID: "was closed", Phase: "closed"},
+		{ID: "is closed", Phase: "closed"},
+		{ID: "new minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-time.Hour)},
+		{ID: "old minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-15 * 24 * time.Hour)},
 	}}
 	held := map[string]meeting.Phase{"was closed": meeting.Open, "is closed": meeting.Closed}
 	got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime)

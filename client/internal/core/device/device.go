@@ -168,9 +168,14 @@ func New(opt Options) *Device {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	d := &Device{
-		opt: opt, ctx: ctx, cancel: cancel,
-		changeSignal: make(chan struct{}, 1), noticeReady: make(chan struct{}, 1),
-		roomStatus: map[string]RoomStatus{}, subscribers: map[int]func(){}, noticeHandlers: map[int]func(UserNotice){},
+		opt:            opt,
+		ctx:            ctx,
+		cancel:         cancel,
+		changeSignal:   make(chan struct{}, 1),
+		noticeReady:    make(chan struct{}, 1),
+		roomStatus:     map[string]RoomStatus{},
+		subscribers:    map[int]func(){},
+		noticeHandlers: map[int]func(UserNotice){},
 	}
 	d.store = cache.Open(opt.CacheDir, opt.CacheBytes)
 	d.deviceCache = d.store.Area()

@@ -52,7 +52,12 @@ func (d *Device) enterHomeRoomOrStartSignIn() {
 // resumeCookieLogin enters the room that served the web page if the browser's cookie is valid, and reports whether it
 // entered. If the user signed out while offline, it first sends that sign-out to the server. It returns an error if the server
 // could not say whether the cookie is valid.
-func (d *Device) resumeCookieLogin(ctx context.Context, target connectionTarget, server *session.Server, info protocol.RoomInfo) (resumed bool, err error) {
+func (d *Device) resumeCookieLogin(
+	ctx context.Context,
+	target connectionTarget,
+	server *session.Server,
+	info protocol.RoomInfo,
+) (resumed bool, err error) {
 	d.mu.Lock()
 	room, _ := d.findKnownRoom(info.Room, server.Fingerprint())
 	page := d.pageSignIn
@@ -107,7 +112,11 @@ func (d *Device) continuePageSignIn(page PageSignIn, hasIdleLock bool) {
 func (d *Device) MayStorePicture(hash string) (until time.Time, ok bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.login == nil || d.login.Session == nil || d.login.room.SharedDevice || d.login.idle.Locked || d.login.Session.IsConfidential(hash) {
+	if d.login == nil ||
+		d.login.Session == nil ||
+		d.login.room.SharedDevice ||
+		d.login.idle.Locked ||
+		d.login.Session.IsConfidential(hash) {
 		return until, false
 	}
 	if limit := d.view.Roster.Profile.Policy().ShortIdleLock; limit > 0 {

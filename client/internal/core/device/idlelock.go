@@ -75,7 +75,8 @@ func (l *idleLock) setPIN(pin string, now time.Time) {
 }
 
 func (v pinVerifier) derive(pin string) (key string, hash []byte) {
-	derived, _ := pbkdf2.Key(sha256.New, norm.NFC.String(pin), []byte(v.Salt), pinVerifierRounds, sha256.Size) // fails only for other lengths
+	// fails only for other lengths
+	derived, _ := pbkdf2.Key(sha256.New, norm.NFC.String(pin), []byte(v.Salt), pinVerifierRounds, sha256.Size)
 	sum := sha256.Sum256(derived)
 	return hex.EncodeToString(derived), sum[:]
 }
@@ -198,7 +199,13 @@ func (d *Device) IdleLock() LockView {
 	}
 	user := d.login.room.LastUser
 	lock := d.login.idle
-	return LockView{user.Name, lock.Method.ProviderURL == "" && (user.IsAdmin() || lock.Method.External), lock.Method.ProviderURL, lock.busy, lock.errorCode}
+	return LockView{
+		user.Name,
+		lock.Method.ProviderURL == "" && (user.IsAdmin() || lock.Method.External),
+		lock.Method.ProviderURL,
+		lock.busy,
+		lock.errorCode,
+	}
 }
 
 // Unlock starts checking the PIN. The result appears in IdleLock and Stage.

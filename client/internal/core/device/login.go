@@ -61,8 +61,16 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	d.login = login
 	// The new session may call its callbacks right away. These callbacks block until this function releases d.mu.
 	login.Session = session.Start(session.Options{
-		Server: server, Me: room.LastUser, UserCache: login.UserCache, DeviceID: d.id, ClientVersion: d.opt.ClientVersion, Now: d.Now,
-		WindowSize: d.opt.WindowSize, PDFEngine: d.opt.PDFEngine, OutboxName: d.outboxName, ClaimOutbox: claimOutbox,
+		Server:            server,
+		Me:                room.LastUser,
+		UserCache:         login.UserCache,
+		DeviceID:          d.id,
+		ClientVersion:     d.opt.ClientVersion,
+		Now:               d.Now,
+		WindowSize:        d.opt.WindowSize,
+		PDFEngine:         d.opt.PDFEngine,
+		OutboxName:        d.outboxName,
+		ClaimOutbox:       claimOutbox,
 		OnChange:          func() { d.onSessionChange(login) },
 		OnCommandRefused:  d.onCommandRefused,
 		OnCommandDeferred: d.onCommandDeferred,
@@ -222,7 +230,14 @@ func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bo
 		return
 	}
 	room.Token = ""
-	d.beginSignIn(connectionTarget{rowKey: roomRowKey(room.ID, room.ServerKeyFingerprint), baseURL: login.Session.Server().BaseURL(), id: room.ID, keyFingerprint: room.ServerKeyFingerprint, keyTrusted: true, room: room}, code)
+	d.beginSignIn(connectionTarget{
+		rowKey:         roomRowKey(room.ID, room.ServerKeyFingerprint),
+		baseURL:        login.Session.Server().BaseURL(),
+		id:             room.ID,
+		keyFingerprint: room.ServerKeyFingerprint,
+		keyTrusted:     true,
+		room:           room,
+	}, code)
 }
 
 // maxBackgroundMeetings limits the subscriptions to meetings that no screen shows.

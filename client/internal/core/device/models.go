@@ -82,8 +82,17 @@ func (p PersonRow) FullPosition() string { return org.TitleWithUnit(p.Position, 
 
 // Person is the inverse of NewPersonRow.
 func (p PersonRow) Person() roster.Person {
-	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit,
-		Order: p.Precedence, Admin: p.IsAdmin, Roles: p.Roles}
+	out := roster.Person{
+		ID:        p.ID,
+		Kind:      roster.KindPerson,
+		Name:      p.Name,
+		Honorific: p.Honorific,
+		Position:  p.Position,
+		Unit:      p.Unit,
+		Order:     p.Precedence,
+		Admin:     p.IsAdmin,
+		Roles:     p.Roles,
+	}
 	if p.IsProjector {
 		out.Kind = roster.KindProjector
 		out.Admin = false
@@ -133,6 +142,17 @@ type SignInView struct {
 
 // NewPersonRow converts a roster entry to a PersonRow.
 func NewPersonRow(p roster.Person) PersonRow {
-	return PersonRow{ID: p.ID, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit, IsProjector: p.Kind == roster.KindProjector,
-		IsOutsider: p.IsOutsider(), Until: p.Until, IsAdmin: p.Admin, Roles: p.Roles, Precedence: p.Order}
+	return PersonRow{
+		ID:          p.ID,
+		Name:        p.Name,
+		Honorific:   p.Honorific,
+		Position:    p.Position,
+		Unit:        p.Unit,
+		IsProjector: p.Kind == roster.KindProjector,
+		IsOutsider:  p.IsOutsider(),
+		Until:       p.Until,
+		IsAdmin:     p.Admin,
+		Roles:       p.Roles,
+		Precedence:  p.Order,
+	}
 }

@@ -37,7 +37,11 @@ func (d *Device) startDiscovery() {
 }
 
 func (d *Device) startMDNSBrowser(prober discovery.RoomProbeFunc) RoomFinder {
-	return discovery.Browse(context.Background(), discovery.Options{Probe: prober, IdleAfter: 30 * time.Second, AllowMulticast: d.opt.AllowMulticast})
+	return discovery.Browse(context.Background(), discovery.Options{
+		Probe:          prober,
+		IdleAfter:      30 * time.Second,
+		AllowMulticast: d.opt.AllowMulticast,
+	})
 }
 
 func roomURL(r discovery.Room) string { return strings.TrimSuffix(r.URL(), "/") }
@@ -106,7 +110,11 @@ func (d *Device) probeLoop() {
 	defer t.Stop()
 	for {
 		d.mu.Lock()
-		lost := d.opt.HomeURL != "" && d.login == nil && !d.signIn.roomInfoReceived && d.signIn.joiningRowKey == "" && d.signIn.server != nil
+		lost := d.opt.HomeURL != "" &&
+			d.login == nil &&
+			!d.signIn.roomInfoReceived &&
+			d.signIn.joiningRowKey == "" &&
+			d.signIn.server != nil
 		d.mu.Unlock()
 		if lost {
 			d.beginHomeSignIn()
@@ -156,7 +164,12 @@ func (d *Device) Rooms() RoomsView {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	out := RoomsView{Searching: d.roomFinder != nil, JoiningRowKey: d.signIn.joiningRowKey, ErrorCode: d.signIn.errorCode, MismatchedRoom: d.signIn.rowKeyOfRoomWithChangedServerKey}
+	out := RoomsView{
+		Searching:      d.roomFinder != nil,
+		JoiningRowKey:  d.signIn.joiningRowKey,
+		ErrorCode:      d.signIn.errorCode,
+		MismatchedRoom: d.signIn.rowKeyOfRoomWithChangedServerKey,
+	}
 	if d.signIn.server != nil && session.NeedsClientUpdate(out.ErrorCode) {
 		out.UpdateURL = d.signIn.server.UpdateURL()
 	}
@@ -164,7 +177,13 @@ func (d *Device) Rooms() RoomsView {
 	for _, r := range found {
 		key := roomRowKey(r.ID, r.Fingerprint)
 		listed[key] = true
-		row := RoomRow{Key: key, Name: r.Name, Address: r.Addr.String(), Status: roomStatusByDiscoveryStatus[r.Status], FoundOnNetwork: true}
+		row := RoomRow{
+			Key:            key,
+			Name:           r.Name,
+			Address:        r.Addr.String(),
+			Status:         roomStatusByDiscoveryStatus[r.Status],
+			FoundOnNetwork: true,
+		}
 		if k, ok := d.findKnownRoom(r.ID, r.Fingerprint); ok {
 			row.Remembered = true
 			row.LastUserName = lastUserName(k)
@@ -179,8 +198,15 @@ func (d *Device) Rooms() RoomsView {
 			continue
 		}
 		host := strings.TrimPrefix(r.Address, "https://")
-		out.Rooms = append(out.Rooms, RoomRow{Key: key, Name: cmp.Or(r.Name, host), Address: host, Remembered: true, LastUserName: lastUserName(r),
-			Status: cmp.Or(d.roomStatus[r.Address], RoomChecking), KeyMismatch: d.roomStatus[r.Address] == RoomKeyChanged})
+		out.Rooms = append(out.Rooms, RoomRow{
+			Key:          key,
+			Name:         cmp.Or(r.Name, host),
+			Address:      host,
+			Remembered:   true,
+			LastUserName: lastUserName(r),
+			Status:       cmp.Or(d.roomStatus[r.Address], RoomChecking),
+			KeyMismatch:  d.roomStatus[r.Address] == RoomKeyChanged,
+		})
 	}
 	slices.SortStableFunc(out.Rooms, func(a, b RoomRow) int {
 		if a.FoundOnNetwork != b.FoundOnNetwork {
@@ -194,7 +220,11 @@ func (d *Device) Rooms() RoomsView {
 	return out
 }
 
-var roomStatusByDiscoveryStatus = map[discovery.Status]RoomStatus{discovery.Checking: RoomChecking, discovery.Reachable: RoomReachable, discovery.Unreachable: RoomUnreachable}
+var roomStatusByDiscoveryStatus = map[discovery.Status]RoomStatus{
+	discovery.Checking:    RoomChecking,
+	discovery.Reachable:   RoomReachable,
+	discovery.Unreachable: RoomUnreachable,
+}
 
 func roomRowKey(id string, key keypin.Fingerprint) string { return id + " " + key.String() }
 
@@ -223,7 +253,14 @@ func (d *Device) ChooseRoom(rowKey string) {
 			if t.baseURL != "" {
 				r.Address = t.baseURL
 			}
-			t = connectionTarget{rowKey: rowKey, baseURL: r.Address, id: r.ID, keyFingerprint: r.ServerKeyFingerprint, keyTrusted: true, room: r}
+			t = connectionTarget{
+				rowKey:         rowKey,
+				baseURL:        r.Address,
+				id:             r.ID,
+				keyFingerprint: r.ServerKeyFingerprint,
+				keyTrusted:     true,
+				room:           r,
+			}
 		}
 	}
 	d.mu.Unlock()
@@ -243,12 +280,19 @@ func (d *Device) JoinRoomAtAddress(text string) error {
 	if _, err := netip.ParseAddr(a.Host); err != nil && len(strings.Fields(text)) > 1 {
 		return NewError(codeInvalidAddress)
 	}
-	t := connectionTarget{rowKey: a.URL(), baseURL: a.URL(), id: a.Room, keyFingerprint: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
+	t := connectionTarget{
+		rowKey:         a.URL(),
+		baseURL:        a.URL(),
+		id:             a.Room,
+		keyFingerprint: a.Fingerprint,
+		keyTrusted:     !a.Fingerprint.IsZero(),
+	}
 	d.mu.Lock()
 	for _, r := range d.knownRooms {
 		// If the device has saved a server key for this address, require that key. The user is then warned if a
 		// different server responds at the address.
-		if r.Address == t.baseURL && (t.keyFingerprint.IsZero() || t.keyFingerprint.Equal(r.ServerKeyFingerprint)) || t.keyTrusted && t.keyFingerprint.Equal(r.ServerKeyFingerprint) && (t.id == "" || t.id == r.ID) {
+		if r.Address == t.baseURL && (t.keyFingerprint.IsZero() || t.keyFingerprint.Equal(r.ServerKeyFingerprint)) ||
+			t.keyTrusted && t.keyFingerprint.Equal(r.ServerKeyFingerprint) && (t.id == "" || t.id == r.ID) {
 			r.Address = t.baseURL
 			t.id = r.ID
 			t.keyFingerprint = r.ServerKeyFingerprint
@@ -295,7 +339,10 @@ func (d *Device) LeaveRoom() {
 	d.signIn.cancelPendingRequest()
 	d.signIn = signInState{}
 	if login != nil && d.view.ConnState == session.ConnEnded && d.view.EndErr != nil && d.view.EndErr.Code == session.CodeKeyChanged {
-		d.signIn = signInState{errorCode: session.CodeKeyChanged, rowKeyOfRoomWithChangedServerKey: roomRowKey(login.room.ID, login.room.ServerKeyFingerprint)}
+		d.signIn = signInState{
+			errorCode:                        session.CodeKeyChanged,
+			rowKeyOfRoomWithChangedServerKey: roomRowKey(login.room.ID, login.room.ServerKeyFingerprint),
+		}
 	}
 	d.mu.Unlock()
 	d.endLogin(login)

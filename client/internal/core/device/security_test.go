@@ -30,8 +30,11 @@ type securedDevice struct {
 
 func startSecuredDevice(t *testing.T, dir string, clockOffset *atomic.Int64) *securedDevice {
 	d := &securedDevice{t: t, changed: make(chan struct{}, 1), clockOffset: clockOffset}
-	d.Device = New(Options{CacheDir: dir, FindRooms: func(discovery.RoomProbeFunc) RoomFinder { return nil },
-		Now: func() time.Time { return time.Now().Add(time.Duration(clockOffset.Load())) }})
+	d.Device = New(Options{
+		CacheDir:  dir,
+		FindRooms: func(discovery.RoomProbeFunc) RoomFinder { return nil },
+		Now:       func() time.Time { return time.Now().Add(time.Duration(clockOffset.Load())) },
+	})
 	d.Subscribe(func() {
 		select {
 		case d.changed <- struct{}{}:
@@ -71,7 +74,10 @@ func (d *securedDevice) waitForStage(stage SignInStage) {
 
 func (d *securedDevice) waitForStep(kind, errorCode string) (detail string) {
 	d.t.Helper()
-	d.waitFor(kind, func() bool { v := d.SignIn(); return !v.Busy && v.Step.Kind == kind && v.ErrorCode == errorCode })
+	d.waitFor(kind, func() bool {
+		v := d.SignIn()
+		return !v.Busy && v.Step.Kind == kind && v.ErrorCode == errorCode
+	})
 	return d.SignIn().Step.Detail
 }
 
@@ -220,7 +226,10 @@ func TestLockedAppLosesItsSessionUntilItIsUnlockedOffline(t *testing.T) { // [G3
 		r.AdvanceClock(minutes * time.Minute)
 		return d.locksAfter(minutes, hadInput, true)
 	}
-	isServed := func() bool { _, err := Fetch(d.CurrentLogin(), protocol.GetMe.At()); return err == nil }
+	isServed := func() bool {
+		_, err := Fetch(d.CurrentLogin(), protocol.GetMe.At())
+		return err == nil
+	}
 	for range 4 { // input keeps the session open for longer than one limit
 		wait(2, true)
 		d.waitForReport()

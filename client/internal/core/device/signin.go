@@ -167,7 +167,14 @@ func (d *Device) SignIn() SignInView {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := d.signIn
-	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsServerKeyConfirmation, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt, Usage: d.usage()}
+	out := SignInView{
+		RoomName:       e.info.Name,
+		IsFirstVisit:   e.needsServerKeyConfirmation,
+		Busy:           e.busy,
+		ErrorCode:      e.errorCode,
+		RetryAllowedAt: e.retryAllowedAt,
+		Usage:          d.usage(),
+	}
 	out.Identity = e.info.Identity
 	out.NamesHidden = e.info.NamesHidden
 	out.Step = e.step
@@ -318,7 +325,8 @@ func (d *Device) sendSignOut(login *Login, room knownRoom) {
 	d.wg.Go(func() {
 		ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 		defer cancel()
-		if server.Send(ctx, protocol.SignOut.At().Call, nil) == nil { // if offline, the token expires by itself, and a browser retries later
+		if server.Send(ctx, protocol.SignOut.At().Call, nil) == nil {
+			// if offline, the token expires by itself, and a browser retries later
 			d.markSignOutReceivedByServer(room)
 		}
 	})
@@ -343,5 +351,12 @@ func (d *Device) SignOut() {
 	room.SignOutPending = d.opt.HomeURL != ""
 	d.clearSignIn(room)
 	d.sendSignOut(login, room)
-	d.beginSignIn(connectionTarget{rowKey: roomRowKey(room.ID, room.ServerKeyFingerprint), baseURL: room.Address, id: room.ID, keyFingerprint: room.ServerKeyFingerprint, keyTrusted: true, room: room}, "")
+	d.beginSignIn(connectionTarget{
+		rowKey:         roomRowKey(room.ID, room.ServerKeyFingerprint),
+		baseURL:        room.Address,
+		id:             room.ID,
+		keyFingerprint: room.ServerKeyFingerprint,
+		keyTrusted:     true,
+		room:           room,
+	}, "")
 }

@@ -16,7 +16,11 @@ import (
 func TestSignInListShowsNewPeople(t *testing.T) {
 	r := servertest.New(t)
 	desk := session.NewServer(r.URL, keypin.New(r.Fingerprint))
-	login, err := desk.SignIn(t.Context(), protocol.SignInRequest{Person: servertest.Secretary, PIN: servertest.PIN, Device: protocol.Device{ID: "11111111-2222-4333-8444-555555555555", Name: "desk"}})
+	login, err := desk.SignIn(t.Context(), protocol.SignInRequest{
+		Person: servertest.Secretary,
+		PIN:    servertest.PIN,
+		Device: protocol.Device{ID: "11111111-2222-4333-8444-555555555555", Name: "desk"},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +42,14 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 		<-changed
 	}
 	before := len(d.SignIn().People)
-	err = desk.Send(t.Context(), protocol.AddPerson.With(protocol.CreatePersonRequest{Person: roster.Person{ID: "p-ho-minh", Name: "Hồ Minh", Kind: roster.KindPerson}, PIN: "735905"}).Call, nil)
+	err = desk.Send(
+		t.Context(),
+		protocol.AddPerson.With(protocol.CreatePersonRequest{
+			Person: roster.Person{ID: "p-ho-minh", Name: "Hồ Minh", Kind: roster.KindPerson},
+			PIN:    "735905",
+		}).Call,
+		nil,
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,7 +70,9 @@ func TestOfficeSignInIsNotAPINSignIn(t *testing.T) { // [G20]
 	r := servertest.New(t)
 	desk := session.NewServer(r.URL, keypin.New(r.Fingerprint))
 	desk.SetToken(r.SignIn(servertest.Secretary))
-	settings := protocol.IdentitySettings{LDAP: protocol.LDAPSettings{URL: "ldaps://127.0.0.1:1", User: "reader", Password: "secret", BaseDN: "DC=test"}}
+	settings := protocol.IdentitySettings{
+		LDAP: protocol.LDAPSettings{URL: "ldaps://127.0.0.1:1", User: "reader", Password: "secret", BaseDN: "DC=test"},
+	}
 	state, err := session.Fetch(t.Context(), desk, protocol.SaveIdentitySettings.With(settings))
 	if err != nil || state.LDAPCheck.Problem != protocol.IdentityUnreachable {
 		t.Fatalf("%+v, %v", state, err)

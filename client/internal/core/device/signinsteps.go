@@ -32,7 +32,8 @@ func (e *signInState) recordRefusal(err error, now time.Time) {
 		return
 	}
 	switch p.Code {
-	case protocol.CodeDevicePending, protocol.CodeNewPINRequired, protocol.CodeNewPasswordRequired, protocol.CodeTOTPSetup, protocol.CodeTOTPRequired:
+	case protocol.CodeDevicePending, protocol.CodeNewPINRequired, protocol.CodeNewPasswordRequired,
+		protocol.CodeTOTPSetup, protocol.CodeTOTPRequired:
 		e.errorCode = ""
 		e.step = SignInStep{p.Code, p.Detail}
 	case protocol.CodeWrongPIN, protocol.CodeAccountLocked:

@@ -78,7 +78,10 @@ func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 func requestLock(locks js.Value, name string, options map[string]any, granted chan struct{}) (refused chan struct{}) {
 	refused = make(chan struct{})
 	var held, broken js.Func
-	release := func() { held.Release(); broken.Release() }
+	release := func() {
+		held.Release()
+		broken.Release()
+	}
 	held = js.FuncOf(func(_ js.Value, args []js.Value) any {
 		defer release()
 		if len(args) == 0 || !args[0].Truthy() {

@@ -28,7 +28,10 @@ func TestOutdatedClientIsToldWhereTheUpdateIs(t *testing.T) { // [J6]
 				_ = json.NewEncoder(w).Encode(c.info)
 			}))
 			defer server.Close()
-			d := New(Options{ClientVersion: "phonghop v1.0.0 (android)", FindRooms: func(discovery.RoomProbeFunc) RoomFinder { return nil }})
+			d := New(Options{
+				ClientVersion: "phonghop v1.0.0 (android)",
+				FindRooms:     func(discovery.RoomProbeFunc) RoomFinder { return nil },
+			})
 			d.Start()
 			defer d.Close()
 			changed := make(chan struct{}, 1)

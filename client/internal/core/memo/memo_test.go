@@ -21,7 +21,10 @@ func TestBuildsOncePerInputAndKey(t *testing.T) {
 	}
 }
 
-var clearing = New("clearing", func(t *Table) bool { t.Clear(); return true })
+var clearing = New("clearing", func(t *Table) bool {
+	t.Clear()
+	return true
+})
 
 func TestResultBuiltDuringClearIsNotKept(t *testing.T) {
 	var table Table

@@ -29,7 +29,13 @@ const (
 // ReportOpened reports to the audit log that the device showed a document to the user. It saves the report before it
 // returns, and sends it when the server is reachable.
 func (s *Session) ReportOpened(r DocumentRef) {
-	s.saveActivity(protocol.DocumentActivity{Action: protocol.AuditOpened, Hash: r.Hash, Meeting: r.Meeting, Item: string(r.Item), Task: string(r.Task)})
+	s.saveActivity(protocol.DocumentActivity{
+		Action:  protocol.AuditOpened,
+		Hash:    r.Hash,
+		Meeting: r.Meeting,
+		Item:    string(r.Item),
+		Task:    string(r.Task),
+	})
 }
 
 // ReportPrinted is like ReportOpened, for a file that the user sent to a printer.
@@ -37,7 +43,11 @@ func (s *Session) ReportPrinted(name string, file []byte) {
 	const maxNameRunes = 200
 	hash := sha256.Sum256(file)
 	runes := []rune(name)
-	s.saveActivity(protocol.DocumentActivity{Action: protocol.AuditPrinted, Hash: hex.EncodeToString(hash[:]), Name: string(runes[:min(len(runes), maxNameRunes)])})
+	s.saveActivity(protocol.DocumentActivity{
+		Action: protocol.AuditPrinted,
+		Hash:   hex.EncodeToString(hash[:]),
+		Name:   string(runes[:min(len(runes), maxNameRunes)]),
+	})
 }
 
 func (s *Session) saveActivity(a protocol.DocumentActivity) {

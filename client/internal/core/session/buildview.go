@@ -9,13 +9,42 @@ import (
 
 // rebuildView recomputes s.view. The caller holds s.mu.
 func (s *Session) rebuildView() {
-	v := View{ConnState: s.connState, EndErr: s.sessionEndReason, RoomID: s.replica.Room(), Me: s.opt.Me, Address: s.address, StandbyAddress: s.standbyAddress, Roster: s.replica.Roster(), MeetingList: s.meetingList, NonMeetings: s.nonMeetings,
-		Received: s.received, MeetingListLoaded: s.meetingListLoaded, SubmissionsDue: s.submissionsDue, TakeoverCandidates: s.takeoverCandidates, Bookings: s.bookings, UnitInvitations: s.unitInvitations,
-		RoomRequests: s.roomRequests, WithheldDocuments: s.withheldDocuments,
-		ExportRequests: s.exportRequests, OtherRoomMeetings: s.otherRoomMeetings, Maintenance: s.maintenanceAlerts, RestoreReport: s.restoreReport,
-		Meetings: map[string]meeting.State{}, ErrorCodeByDeniedMeeting: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.laserPointerByStream, Followers: s.followerCountsByStream, Viewports: s.viewportByStream,
-		OfflineFolders: s.offlineFolders, Outbox: s.replica.PendingCommands(), CacheFailing: len(s.cacheSaveState.saveFailedByDataKind) > 0, DownloadProgressByHash: s.documentDownloads.progressByHash,
-		Memo: &s.memo}
+	v := View{
+		ConnState:                s.connState,
+		EndErr:                   s.sessionEndReason,
+		RoomID:                   s.replica.Room(),
+		Me:                       s.opt.Me,
+		Address:                  s.address,
+		StandbyAddress:           s.standbyAddress,
+		Roster:                   s.replica.Roster(),
+		MeetingList:              s.meetingList,
+		NonMeetings:              s.nonMeetings,
+		Received:                 s.received,
+		MeetingListLoaded:        s.meetingListLoaded,
+		SubmissionsDue:           s.submissionsDue,
+		TakeoverCandidates:       s.takeoverCandidates,
+		Bookings:                 s.bookings,
+		UnitInvitations:          s.unitInvitations,
+		RoomRequests:             s.roomRequests,
+		WithheldDocuments:        s.withheldDocuments,
+		ExportRequests:           s.exportRequests,
+		OtherRoomMeetings:        s.otherRoomMeetings,
+		Maintenance:              s.maintenanceAlerts,
+		RestoreReport:            s.restoreReport,
+		Meetings:                 map[string]meeting.State{},
+		ErrorCodeByDeniedMeeting: map[string]string{},
+		Notes:                    map[string]notes.State{},
+		NotesLoaded:              map[string]bool{},
+		LiveStrokes:              s.pruneLiveStrokes(),
+		Lasers:                   s.ink.laserPointerByStream,
+		Followers:                s.followerCountsByStream,
+		Viewports:                s.viewportByStream,
+		OfflineFolders:           s.offlineFolders,
+		Outbox:                   s.replica.PendingCommands(),
+		CacheFailing:             len(s.cacheSaveState.saveFailedByDataKind) > 0,
+		DownloadProgressByHash:   s.documentDownloads.progressByHash,
+		Memo:                     &s.memo,
+	}
 	for _, p := range v.Outbox {
 		if p.Settled {
 			continue

@@ -114,7 +114,11 @@ func TestRecallIsNotConfirmedWhileAPartRemains(t *testing.T) {
 				s, ref := startWithStoredDocument(t, f, dir)
 				_, allow := preventDeletion(t, dir)
 				if isPrunedFirst {
-					f.executeAsSecretary(meeting.SetDocumentHandling{Item: ref.Item, Document: "doc", Handling: meeting.Handling{NoOffline: true}})
+					f.executeAsSecretary(meeting.SetDocumentHandling{
+						Item:     ref.Item,
+						Document: "doc",
+						Handling: meeting.Handling{NoOffline: true},
+					})
 					time.Sleep(time.Minute)
 				}
 				f.configure(func() { f.recalledHashes = []string{ref.Hash, fakeHash(2)} })

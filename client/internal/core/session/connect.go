@@ -137,7 +137,8 @@ func classifyDisconnect(err error) (protocol.ReconnectPolicy, *Error) {
 		return protocol.RetryNever, &Error{Code: codeWrongUser, Detail: "another room or person", Err: err}
 	case errors.As(err, &e):
 		switch e.Code {
-		case CodeKeyChanged, protocol.CodeSignInRequired, protocol.CodeVersionMismatch, CodeClientTooOld, CodeServerTooOld, protocol.CodeNotAllowed:
+		case CodeKeyChanged, protocol.CodeSignInRequired, protocol.CodeVersionMismatch, CodeClientTooOld,
+			CodeServerTooOld, protocol.CodeNotAllowed:
 			return protocol.RetryNever, e
 		case protocol.CodeUnavailable, protocol.CodeTooManyAttempts:
 			return retryWhenServerBusy, nil

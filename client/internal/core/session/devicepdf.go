@@ -40,8 +40,10 @@ func pdfChunkCount(sizeBytes int64) int { return int((sizeBytes + pdfChunkBytes 
 func pdfChunkPart(r DocumentRef, sizeBytes int64, number int) documentPart {
 	from := int64(number-1) * pdfChunkBytes
 	return documentPart{
-		ref: r, cacheBaseName: "f" + strconv.Itoa(number), call: r.pdf().Flag(protocol.PrefetchParam, true).Call,
-		byteRange: fmt.Sprintf("bytes=%d-%d", from, from+pdfChunkBytes-1),
+		ref:           r,
+		cacheBaseName: "f" + strconv.Itoa(number),
+		call:          r.pdf().Flag(protocol.PrefetchParam, true).Call,
+		byteRange:     fmt.Sprintf("bytes=%d-%d", from, from+pdfChunkBytes-1),
 		validate: func(data []byte) error {
 			if want := min(sizeBytes-from, pdfChunkBytes); int64(len(data)) != want {
 				return fmt.Errorf("got %d bytes of the PDF, want %d", len(data), want)
@@ -183,7 +185,8 @@ func (s *Session) yieldPDF(r DocumentRef, v meeting.Version, yield func(prefetch
 	if !yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfChunks), pdfChunkCount(v.Bytes), pdfChunks, withVersion) {
 		return false
 	}
-	return s.opt.PDFEngine.State() != pdfrender.Ready || yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfCheck), 1, pdfCheck, withVersion)
+	return s.opt.PDFEngine.State() != pdfrender.Ready ||
+		yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfCheck), 1, pdfCheck, withVersion)
 }
 
 // checkPDF lets the engine try every page of a downloaded PDF. That downloads the fonts which it needs, and finds a

@@ -97,7 +97,15 @@ var pdfRef = DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(
 func newServerWithPDF(size int64) *fakeServer {
 	f := newFakeServer()
 	f.executeAsSecretary(meeting.AddItem{ID: pdfRef.Item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	f.executeAsSecretary(meeting.AttachDocument{Item: pdfRef.Item, Document: "doc", Title: "Báo cáo", Hash: pdfRef.Hash, Name: "a.pdf", Pages: 2, Bytes: size})
+	f.executeAsSecretary(meeting.AttachDocument{
+		Item:     pdfRef.Item,
+		Document: "doc",
+		Title:    "Báo cáo",
+		Hash:     pdfRef.Hash,
+		Name:     "a.pdf",
+		Pages:    2,
+		Bytes:    size,
+	})
 	f.pdfSize = size
 	return f
 }
@@ -216,7 +224,9 @@ func TestPDFIsDeletedWhenItemBecomesRestricted(t *testing.T) {
 		f.restrictPDF()
 		time.Sleep(time.Minute)
 		s.Close()
-		if area.HasDocumentPart(pdfRef.Hash, "f1") || area.HasDocumentPart(pdfRef.Hash, "f4") || !slices.Equal(f.requestedImages(), bothPageImages) {
+		if area.HasDocumentPart(pdfRef.Hash, "f1") ||
+			area.HasDocumentPart(pdfRef.Hash, "f4") ||
+			!slices.Equal(f.requestedImages(), bothPageImages) {
 			t.Errorf("the PDF is still cached, or the images are missing: %v", f.requestedImages())
 		}
 	})
@@ -263,7 +273,9 @@ func TestPresentedPageIsFetchedBeforeLargePDF(t *testing.T) {
 		f := newServerWithPDF(testPDFBytes)
 		chair := meeting.Actor{Person: testUser}
 		for _, c := range []meeting.Command{
-			meeting.OpenSitting{}, meeting.SetItemState{Item: pdfRef.Item, To: meeting.Running}, meeting.GivePresenter{Item: pdfRef.Item, To: testUser},
+			meeting.OpenSitting{},
+			meeting.SetItemState{Item: pdfRef.Item, To: meeting.Running},
+			meeting.GivePresenter{Item: pdfRef.Item, To: testUser},
 			meeting.ShowPage{Item: pdfRef.Item, PageRef: meeting.PageRef{Document: "doc", Page: 2}},
 		} {
 			f.execute(chair, c)

@@ -49,7 +49,8 @@ func SaveError(err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case errors.Is(err, syscall.ENOSPC), runtime.GOOS == "windows" && (errors.Is(err, errorDiskFull) || errors.Is(err, errorHandleDiskFull)):
+	case errors.Is(err, syscall.ENOSPC),
+		runtime.GOOS == "windows" && (errors.Is(err, errorDiskFull) || errors.Is(err, errorHandleDiskFull)):
 		return &Error{Code: "device_disk_full", Err: err}
 	}
 	return &Error{Code: "save_failed", Err: err}

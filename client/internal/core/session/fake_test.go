@@ -66,14 +66,33 @@ func newFakeServer(pageCounts ...int) *fakeServer {
 		testUser: {ID: testUser, Kind: roster.KindPerson, Name: "Lưu Thị Hoài Ngân"},
 		"van":    {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Admin: true},
 	}
-	f := &fakeServer{epoch: "e1", roomID: testRoomID, lastSeqByStream: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, bodyOverrides: map[string][]byte{}}
+	f := &fakeServer{
+		epoch:           "e1",
+		roomID:          testRoomID,
+		lastSeqByStream: map[string]uint64{},
+		roster:          roster.State{Name: "Phòng 1", People: people},
+		bodyOverrides:   map[string][]byte{},
+	}
 	van := meeting.Actor{Person: "van", IsRoomSecretary: true}
-	f.execute(van, meeting.Create{Description: meeting.Description{Title: "Họp"}, Creator: meeting.Participant{Person: "van", Name: "Trần Thu Vân"}})
-	f.execute(van, meeting.SetParticipant{Participant: meeting.Participant{Person: testUser, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}}})
+	f.execute(van, meeting.Create{
+		Description: meeting.Description{Title: "Họp"},
+		Creator:     meeting.Participant{Person: "van", Name: "Trần Thu Vân"},
+	})
+	f.execute(van, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: testUser, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}},
+	})
 	for i, pages := range pageCounts {
 		item := meeting.ItemID(fmt.Sprint("item-", i+1))
 		f.execute(van, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Mục"}})
-		f.execute(van, meeting.AttachDocument{Item: item, Document: "doc", Title: "Báo cáo", Hash: fakeHash(i + 1), Name: "a.pdf", Pages: pages, Bytes: 1})
+		f.execute(van, meeting.AttachDocument{
+			Item:     item,
+			Document: "doc",
+			Title:    "Báo cáo",
+			Hash:     fakeHash(i + 1),
+			Name:     "a.pdf",
+			Pages:    pages,
+			Bytes:    1,
+		})
 	}
 	f.execute(van, meeting.Publish{})
 	return f
@@ -237,7 +256,13 @@ func (f *fakeServer) receive(s *fakeSocket, m protocol.Message) {
 	switch m.Type {
 	case protocol.TypeHello:
 		f.helloPositions = m.StreamPositions
-		s.sendToClient(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(testUser), Room: f.roomID, RenderVersion: f.rendererVersion})
+		s.sendToClient(protocol.Message{
+			Type:          protocol.TypeWelcome,
+			Now:           time.Now().Add(time.Hour),
+			Person:        string(testUser),
+			Room:          f.roomID,
+			RenderVersion: f.rendererVersion,
+		})
 		f.answerSubscriptions(s, m.StreamPositions)
 	case protocol.TypeSubscribe:
 		f.answerSubscriptions(s, m.StreamPositions)
@@ -311,7 +336,16 @@ func (f *fakeServer) broadcastEvents(events []meeting.Event, actor, commandID st
 		if err != nil {
 			panic(err)
 		}
-		f.broadcast(protocol.Message{Type: protocol.TypeEvent, Stream: name, Seq: first[name], At: e.At, By: actor, For: string(e.For), Command: commandID, Body: body})
+		f.broadcast(protocol.Message{
+			Type:    protocol.TypeEvent,
+			Stream:  name,
+			Seq:     first[name],
+			At:      e.At,
+			By:      actor,
+			For:     string(e.For),
+			Command: commandID,
+			Body:    body,
+		})
 		positions = append(positions, protocol.Position{Stream: name, Epoch: f.epoch, Seq: first[name]})
 	}
 	return positions
@@ -343,7 +377,10 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	status := http.StatusOK
 	switch {
 	case r.URL.Path == "/v1/meetings":
-		body = must(json.Marshal(protocol.Meetings{Recalled: f.recalledHashes, Meetings: []protocol.MeetingSummary{{ID: testMeetingID, Title: "Họp", Phase: string(f.state.Phase)}}}))
+		body = must(json.Marshal(protocol.Meetings{
+			Recalled: f.recalledHashes,
+			Meetings: []protocol.MeetingSummary{{ID: testMeetingID, Title: "Họp", Phase: string(f.state.Phase)}},
+		}))
 	case r.URL.Path == "/v1/me":
 		status = http.StatusUnauthorized
 		body = must(json.Marshal(protocol.Problem{Code: protocol.CodeSignInRequired, Wipe: f.wipeScope}))

@@ -27,7 +27,11 @@ type DocumentRef struct {
 
 // documentRequest returns a request about a document, by the endpoint for a meeting's documents or for a task's. more
 // holds the path arguments after the hash.
-func documentRequest[Reply any](r DocumentRef, ofMeeting, ofTask protocol.Endpoint[protocol.None, Reply], more ...string) protocol.Request[Reply] {
+func documentRequest[Reply any](
+	r DocumentRef,
+	ofMeeting, ofTask protocol.Endpoint[protocol.None, Reply],
+	more ...string,
+) protocol.Request[Reply] {
 	if r.Task != "" {
 		return ofTask.At(append([]string{string(r.Task), r.Hash}, more...)...)
 	}
@@ -98,7 +102,12 @@ func pageImagePart(r DocumentRef, page, width int) documentPart {
 func tilePart(r DocumentRef, page, width, x, y int) documentPart {
 	call := documentRequest(r, protocol.GetPageTile, protocol.GetTaskPageTile, strconv.Itoa(page)).
 		Number("width", int64(width)).Query("x", strconv.Itoa(x)).Query("y", strconv.Itoa(y)).Call
-	return documentPart{ref: r, cacheBaseName: fmt.Sprintf("%s%d-%d-%d-%d", cache.TileNamePrefix, page, width, x, y), call: call, validate: validateImage}
+	return documentPart{
+		ref:           r,
+		cacheBaseName: fmt.Sprintf("%s%d-%d-%d-%d", cache.TileNamePrefix, page, width, x, y),
+		call:          call,
+		validate:      validateImage,
+	}
 }
 
 // anchorMapPart returns the document part that contains an anchor map. The map converts positions in an earlier

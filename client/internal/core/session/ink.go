@@ -59,7 +59,12 @@ type liveAnnotationState struct {
 }
 
 func newLiveAnnotationState() liveAnnotationState {
-	return liveAnnotationState{subscribedLayerByMeeting: map[string]meeting.LayerID{}, liveStrokesByStream: map[string][]LiveStroke{}, laserPointerByStream: map[string]LaserPointer{}, unsentSegmentByStream: map[string]*StrokeSegment{}}
+	return liveAnnotationState{
+		subscribedLayerByMeeting: map[string]meeting.LayerID{},
+		liveStrokesByStream:      map[string][]LiveStroke{},
+		laserPointerByStream:     map[string]LaserPointer{},
+		unsentSegmentByStream:    map[string]*StrokeSegment{},
+	}
 }
 
 func inkStreamName(meetingID string, layerID meeting.LayerID) string {
@@ -156,7 +161,10 @@ func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, s
 		s.ink.ownStrokeIDs = append(s.ink.ownStrokeIDs[max(0, len(s.ink.ownStrokeIDs)-maxRememberedOwnStrokeIDs+1):], segment.Stroke.ID)
 	}
 	out := s.ink.unsentSegmentByStream[stream]
-	if out != nil && out.Stroke.ID == segment.Stroke.ID && segment.FirstIndex >= out.FirstIndex && segment.FirstIndex <= out.FirstIndex+len(out.Points) {
+	if out != nil &&
+		out.Stroke.ID == segment.Stroke.ID &&
+		segment.FirstIndex >= out.FirstIndex &&
+		segment.FirstIndex <= out.FirstIndex+len(out.Points) {
 		out.Points = append(out.Points[:segment.FirstIndex-out.FirstIndex], segment.Points...)
 	} else {
 		segment.Points = slices.Clone(segment.Points)
@@ -171,7 +179,16 @@ func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bo
 		n := min(len(out.Points), protocol.MaxLivePoints)
 		packed, err := ink.Pack(out.Points[:n], slices.ContainsFunc(out.Points[:n], func(p ink.Point) bool { return p.Pressure > 0 }))
 		o := out.Stroke
-		part := protocol.LiveStroke{ID: o.ID, Page: o.Page, Version: o.Version, Tool: string(o.Tool), Colour: o.Colour, Width: o.Width, FirstPointIndex: out.FirstIndex, PackedPoints: packed}
+		part := protocol.LiveStroke{
+			ID:              o.ID,
+			Page:            o.Page,
+			Version:         o.Version,
+			Tool:            string(o.Tool),
+			Colour:          o.Colour,
+			Width:           o.Width,
+			FirstPointIndex: out.FirstIndex,
+			PackedPoints:    packed,
+		}
 		out.FirstIndex = out.FirstIndex + n
 		out.Points = out.Points[n:]
 		if len(out.Points) == 0 {
@@ -189,8 +206,15 @@ func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bo
 func (s *Session) SendLaser(meetingID string, item meeting.ItemID, laser LaserPointer) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{Kind: protocol.PresenceKindLaserPointer, Document: string(laser.Page.Document),
-		Version: laser.Page.Version, Page: laser.Page.Page, X: laser.X, Y: laser.Y, PointerLeftPage: laser.Hidden})
+	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{
+		Kind:            protocol.PresenceKindLaserPointer,
+		Document:        string(laser.Page.Document),
+		Version:         laser.Page.Version,
+		Page:            laser.Page.Page,
+		X:               laser.X,
+		Y:               laser.Y,
+		PointerLeftPage: laser.Hidden,
+	})
 }
 
 // receiveStrokeSegments merges stroke segments from other users. The caller holds s.mu.
@@ -203,8 +227,15 @@ func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveS
 		}
 		i := slices.IndexFunc(all, func(l LiveStroke) bool { return l.Stroke.ID == p.ID })
 		if i < 0 {
-			all = append(all, LiveStroke{Stroke: ink.Stroke{ID: p.ID, Page: p.Page, Version: p.Version, Tool: ink.Tool(p.Tool),
-				Colour: p.Colour, Width: p.Width, Author: p.AuthorID}})
+			all = append(all, LiveStroke{Stroke: ink.Stroke{
+				ID:      p.ID,
+				Page:    p.Page,
+				Version: p.Version,
+				Tool:    ink.Tool(p.Tool),
+				Colour:  p.Colour,
+				Width:   p.Width,
+				Author:  p.AuthorID,
+			}})
 			i = len(all) - 1
 		}
 		l := &all[i]

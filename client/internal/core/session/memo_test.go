@@ -27,7 +27,11 @@ func TestMemoisedResultsGoWithAccess(t *testing.T) {
 			t.Errorf("an ordinary command dropped the results, or failed: %v", err)
 		}
 		f.configure(func() {
-			f.broadcast(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: protocol.MeetingStream(testMeetingID), Code: protocol.CodeNotAllowed})
+			f.broadcast(protocol.Message{
+				Type:   protocol.TypeStreamAccessLost,
+				Stream: protocol.MeetingStream(testMeetingID),
+				Code:   protocol.CodeNotAllowed,
+			})
 		})
 		if builds() != 2 {
 			t.Error("the results are kept after the loss of access")

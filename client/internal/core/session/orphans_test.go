@@ -56,8 +56,16 @@ func (l *fakeLocks) openTab(t *testing.T, f *fakeServer, area *cache.Area, dial 
 	l.claim(t.Context(), "outbox/"+name, false)
 	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
 	server.client = &http.Client{Transport: f}
-	s := Start(Options{Server: server, Me: f.roster.People[testUser], UserCache: area, DeviceID: "device-1", ClientVersion: "test",
-		Dial: dial, OutboxName: "outbox/" + name, ClaimOutbox: l.claim})
+	s := Start(Options{
+		Server:        server,
+		Me:            f.roster.People[testUser],
+		UserCache:     area,
+		DeviceID:      "device-1",
+		ClientVersion: "test",
+		Dial:          dial,
+		OutboxName:    "outbox/" + name,
+		ClaimOutbox:   l.claim,
+	})
 	t.Cleanup(s.Close)
 	s.SubscribeMeetings(testMeetingID)
 	synctest.Wait()
@@ -358,7 +366,10 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 // commands are pending.
 func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
 	for name, after := range map[string]func(s *Session){
-		"in time":    func(*Session) { time.Sleep(stateSaveDelay + stateSaveDelay/2); synctest.Wait() },
+		"in time": func(*Session) {
+			time.Sleep(stateSaveDelay + stateSaveDelay/2)
+			synctest.Wait()
+		},
 		"at the end": func(s *Session) { s.Close() },
 	} {
 		synctest.Test(t, func(t *testing.T) {

@@ -22,18 +22,32 @@ func textRunNumber(page int) int { return (page + protocol.TextRunPages - 1) / p
 func textRunPart(r DocumentRef, number int) documentPart {
 	first := (number-1)*protocol.TextRunPages + 1
 	call := protocol.GetTextRun.At(r.Meeting, string(r.Item), r.Hash, strconv.Itoa(first)).Call
-	return documentPart{ref: r, cacheBaseName: "r" + strconv.Itoa(number), mayBeProvisional: true, isTextRun: true, page: first, call: call,
+	return documentPart{
+		ref:              r,
+		cacheBaseName:    "r" + strconv.Itoa(number),
+		mayBeProvisional: true,
+		isTextRun:        true,
+		page:             first,
+		call:             call,
 		validate: func(data []byte) error {
 			_, err := textrun.Parse(data)
 			return err
-		}}
+		},
+	}
 }
 
 func pageTextPart(r DocumentRef, page int) documentPart {
 	call := documentRequest(r, protocol.GetPageText, protocol.GetTaskPageText, strconv.Itoa(page)).Call
-	return documentPart{ref: r, cacheBaseName: "x" + strconv.Itoa(page), mayBeProvisional: true, page: page, call: call, validate: func(data []byte) error {
-		return json.Unmarshal(data, new(protocol.PageText))
-	}}
+	return documentPart{
+		ref:              r,
+		cacheBaseName:    "x" + strconv.Itoa(page),
+		mayBeProvisional: true,
+		page:             page,
+		call:             call,
+		validate: func(data []byte) error {
+			return json.Unmarshal(data, new(protocol.PageText))
+		},
+	}
 }
 
 // PageText returns a page's words and their positions. A confidential document has none.

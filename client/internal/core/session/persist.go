@@ -69,7 +69,11 @@ type unsavedChanges struct {
 }
 
 func newUnsavedChanges() unsavedChanges {
-	return unsavedChanges{dirtyMeetings: map[string]bool{}, saveFailedByDataKind: map[string]bool{}, adoptionStateByOutbox: map[string]outboxAdoptionState{}}
+	return unsavedChanges{
+		dirtyMeetings:         map[string]bool{},
+		saveFailedByDataKind:  map[string]bool{},
+		adoptionStateByOutbox: map[string]outboxAdoptionState{},
+	}
 }
 
 // outboxNamesInState returns the sorted names of the outboxes of other browser tabs that are in the given adoption
@@ -109,7 +113,8 @@ func (s *Session) loadFromCache() {
 			s.knownMeetingIDs[id] = true
 		}
 	}
-	s.cacheSaveState.hasFinishedCommands = s.importOutbox(s.opt.OutboxName) == nil // other instances' outboxes are adopted before the first connection
+	// other instances' outboxes are adopted before the first connection
+	s.cacheSaveState.hasFinishedCommands = s.importOutbox(s.opt.OutboxName) == nil
 	// The server sends these lists again, so an unreadable record does no harm.
 	s.meetingListLoaded = s.opt.UserCache.LoadJSON(meetingListRecordName, &s.meetingList)
 	s.opt.UserCache.LoadJSON(submissionsDueRecordName, &s.submissionsDue)
@@ -393,7 +398,8 @@ func (s *Session) cacheDocumentPart(p documentPart, renderVersion int64, data []
 		err = s.opt.UserCache.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(renderVersion), data)
 	}
 	if before := s.rendererVersions.previous.Load(); err == nil && p.cacheName(before) != p.cacheName(renderVersion) {
-		_ = s.opt.UserCache.DeleteDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(before)) // the part from the new renderer version replaces this one
+		// the part from the new renderer version replaces this one
+		_ = s.opt.UserCache.DeleteDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(before))
 	}
 	return err
 }

@@ -42,9 +42,16 @@ type documentAndImageWidth struct {
 }
 
 func newDocumentDownloadState() documentDownloadState {
-	return documentDownloadState{provisionalDocuments: map[DocumentRef]*provisionalDocument{}, replacedParts: map[string]bool{},
-		lastTextRun: new(atomic.Pointer[openTextRun]), failedPDFs: map[string]bool{}, runningFetchByKey: map[string]*inflightFetch{},
-		cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[prefetchKey]bool{}, nextPageToPrefetch: map[documentAndImageWidth]int{}}
+	return documentDownloadState{
+		provisionalDocuments:   map[DocumentRef]*provisionalDocument{},
+		replacedParts:          map[string]bool{},
+		lastTextRun:            new(atomic.Pointer[openTextRun]),
+		failedPDFs:             map[string]bool{},
+		runningFetchByKey:      map[string]*inflightFetch{},
+		cachedPagesByHash:      map[string]map[int]bool{},
+		prefetchAttemptedParts: map[prefetchKey]bool{},
+		nextPageToPrefetch:     map[documentAndImageWidth]int{},
+	}
 }
 
 func (f *documentDownloadState) firstUntriedPage(ref DocumentRef, width int) int {

@@ -19,10 +19,14 @@ func TestOfficialDocumentsArePrefetchedAndKept(t *testing.T) {
 		f := newFakeServer()
 		hash := fakeHash(9)
 		room := roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{}))}
-		f.execute(meeting.Actor{Person: "van", IsServer: true, Roster: room}, meeting.SubmitOfficial{OfficialRef: meeting.OfficialRef{Type: official.Invitation},
-			Version: 1, File: official.File{Hash: hash, Pages: 2, Bytes: 1}, TextDigest: hash,
-			Issuing: org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BB-UBND"},
-			Signers: official.Signers{Chair: official.Signer{Person: "van"}}})
+		f.execute(meeting.Actor{Person: "van", IsServer: true, Roster: room}, meeting.SubmitOfficial{
+			OfficialRef: meeting.OfficialRef{Type: official.Invitation},
+			Version:     1,
+			File:        official.File{Hash: hash, Pages: 2, Bytes: 1},
+			TextDigest:  hash,
+			Issuing:     org.Issuing{Issuer: official.CommitteeUnit, Symbol: "BB-UBND"},
+			Signers:     official.Signers{Chair: official.Signer{Person: "van"}},
+		})
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)

@@ -32,8 +32,14 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 		time.Sleep(time.Minute)
 		paths := f.requestedDocumentPaths()
 		at := "item-2/documents/" + fakeHash(2)
-		first := []string{at + "/info", at + "/pages/3?width=800", at + "/pages/3?width=1600", at + "/pages/4?width=1600", at + "/pages/2?width=1600",
-			at + "/pages/1?width=1600"}
+		first := []string{
+			at + "/info",
+			at + "/pages/3?width=800",
+			at + "/pages/3?width=1600",
+			at + "/pages/4?width=1600",
+			at + "/pages/2?width=1600",
+			at + "/pages/1?width=1600",
+		}
 		if len(paths) < len(first) || !slices.Equal(paths[:len(first)], first) {
 			t.Errorf("fetched first:\n%v\nwant\n%v", paths[:min(len(paths), 8)], first)
 		}
@@ -46,7 +52,8 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 			t.Errorf("%d fetches, want %d: each page in one width, and a preview of the presented page", len(paths), want)
 		}
 		v := s.View()
-		if v.DownloadProgressByHash[fakeHash(1)] != (DownloadProgress{2, 2}) || v.DownloadProgressByHash[fakeHash(2)] != (DownloadProgress{4, 4}) {
+		if v.DownloadProgressByHash[fakeHash(1)] != (DownloadProgress{2, 2}) ||
+			v.DownloadProgressByHash[fakeHash(2)] != (DownloadProgress{4, 4}) {
 			t.Errorf("loading: %v", v.DownloadProgressByHash)
 		}
 	})
@@ -64,7 +71,10 @@ func TestPrefetchUsesOneWidthThatSuitsTheWindow(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			f := newFakeServer(2)
-			s := startSessionWith(t, f, Options{UserCache: cache.NewMemory(1 << 20).Area("a"), WindowSize: func() (int, int) { return c.width, c.height }})
+			s := startSessionWith(t, f, Options{
+				UserCache:  cache.NewMemory(1 << 20).Area("a"),
+				WindowSize: func() (int, int) { return c.width, c.height },
+			})
 			s.SubscribeMeetings(testMeetingID)
 			time.Sleep(time.Minute)
 			if got := f.requestedImages(); !slices.Equal(got, c.want) || !s.View().DownloadProgressByHash[fakeHash(1)].IsComplete() {
@@ -293,8 +303,14 @@ func TestPrefetchWorkDoesNotGrowWithThePages(t *testing.T) {
 	count := func(pages int) (notifications, walks int64) {
 		synctest.Test(t, func(t *testing.T) {
 			var changes, plans atomic.Int64
-			s := startSessionWith(t, newFakeServer(pages, pages), Options{UserCache: cache.NewMemory(1 << 20).Area("a"),
-				OnChange: func() { changes.Add(1) }, WindowSize: func() (int, int) { plans.Add(1); return 800, 600 }})
+			s := startSessionWith(t, newFakeServer(pages, pages), Options{
+				UserCache: cache.NewMemory(1 << 20).Area("a"),
+				OnChange:  func() { changes.Add(1) },
+				WindowSize: func() (int, int) {
+					plans.Add(1)
+					return 800, 600
+				},
+			})
 			s.SubscribeMeetings(testMeetingID)
 			time.Sleep(time.Minute)
 			if got := s.View().DownloadProgressByHash[fakeHash(2)]; !got.IsComplete() {

@@ -79,7 +79,8 @@ func documentsByPriority(lookup meetingLookup, me meeting.PersonID, subscribed m
 func yieldOfficialDocuments(meetingID string, m meeting.State, me meeting.PersonID, yield func(prefetchItem) bool) bool {
 	for _, v := range m.ReadableOfficialVersions(me) {
 		f := v.LatestFile()
-		if (v.State == official.Submitted || v.State == official.Issued) && !yield(prefetchItem{ref: DocumentRef{Meeting: meetingID, Item: v.Ref.RouteItem(), Hash: f.Hash}, page: f.Pages}) {
+		if (v.State == official.Submitted || v.State == official.Issued) &&
+			!yield(prefetchItem{ref: DocumentRef{Meeting: meetingID, Item: v.Ref.RouteItem(), Hash: f.Hash}, page: f.Pages}) {
 			return false
 		}
 	}
@@ -147,7 +148,10 @@ func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield fun
 			for _, d := range m.Contents[item].Documents {
 				now := d.LatestVersion()
 				for _, v := range d.Versions[max(len(d.Versions)-1-maxPrefetchedAnchorMaps, 0):] {
-					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, earlierVersionHash: v.Hash}) {
+					if v.Hash != now.Hash &&
+						v.Pages > 0 &&
+						now.Pages > 0 &&
+						!yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, earlierVersionHash: v.Hash}) {
 						return false
 					}
 				}
@@ -163,7 +167,9 @@ func (s *Session) yieldPresentedPages(meetingID string, m meeting.State, width i
 		return true
 	}
 	v, asPDF := s.prefetchedPDF(ref)
-	needsImage := !asPDF || s.opt.PDFEngine.State() != pdfrender.Ready || pdfChunkCount(v.Bytes) > maxForegroundChunks && s.missingChunkCount(ref, v) > maxForegroundChunks
+	needsImage := !asPDF ||
+		s.opt.PDFEngine.State() != pdfrender.Ready ||
+		pdfChunkCount(v.Bytes) > maxForegroundChunks && s.missingChunkCount(ref, v) > maxForegroundChunks
 	if !yield(prefetchItem{ref: ref}) || needsImage && !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) {
 		return false
 	}

@@ -109,7 +109,8 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 			got := ""
 			for page := 1; page <= 3; page++ {
 				data, ok := s.CachedPageText(ref, page)
-				got += map[bool]string{true: "r", false: "p"}[ok && strings.Contains(string(data), "recognized")] + map[bool]string{false: "?"}[ok]
+				got += map[bool]string{true: "r", false: "p"}[ok && strings.Contains(string(data), "recognized")] +
+					map[bool]string{false: "?"}[ok]
 			}
 			paths := f.requestedDocumentPaths()
 			if downloads := strings.Count(strings.Join(paths, " "), "/text"); got != want || downloads != wantDownloads {

@@ -41,7 +41,10 @@ func (s *Session) updateRendererVersion(m protocol.Message) {
 	if m.Type != protocol.TypeWelcome || !s.rendererVersions.update(m.RenderVersion) {
 		return
 	}
-	err := s.opt.UserCache.SaveRecord(rendererVersionRecordName, fmt.Appendln(nil, s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()))
+	err := s.opt.UserCache.SaveRecord(
+		rendererVersionRecordName,
+		fmt.Appendln(nil, s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()),
+	)
 	s.mu.Lock()
 	s.recordSaveResult(rendererVersionRecordName, err)
 	clear(s.documentDownloads.cachedPagesByHash) // forces a recount

@@ -31,9 +31,14 @@ const (
 const exportTimeout = 5 * time.Minute
 
 // slowCalls write or read whole documents, and have exportTimeout.
-var slowCalls = []protocol.Template{protocol.Template(protocol.RotatePages), protocol.Template(protocol.GetNoteSummary),
-	protocol.Template(protocol.ReadAnnotatedCopy), protocol.Template(protocol.TimestampDocument), protocol.Template(protocol.GetArchiveContents),
-	protocol.Template(protocol.GetDraftPage)}
+var slowCalls = []protocol.Template{
+	protocol.Template(protocol.RotatePages),
+	protocol.Template(protocol.GetNoteSummary),
+	protocol.Template(protocol.ReadAnnotatedCopy),
+	protocol.Template(protocol.TimestampDocument),
+	protocol.Template(protocol.GetArchiveContents),
+	protocol.Template(protocol.GetDraftPage),
+}
 
 // Fetch sends a request and returns its reply; see Server.Send.
 func Fetch[Reply any](ctx context.Context, s *Server, request protocol.Request[Reply]) (Reply, error) {
@@ -81,7 +86,11 @@ func (s *Server) Send(ctx context.Context, call protocol.Call, reply any) error 
 		}
 		err = decodeResponse(ctx, resp, reply)
 		e, _ := errors.AsType[*Error](err)
-		if tries >= maxCallRetries || e == nil || e.Code != protocol.CodeUnavailable || e.RetryAfter <= 0 || e.RetryAfter > maxCallRetryDelay {
+		if tries >= maxCallRetries ||
+			e == nil ||
+			e.Code != protocol.CodeUnavailable ||
+			e.RetryAfter <= 0 ||
+			e.RetryAfter > maxCallRetryDelay {
 			return err
 		}
 		select {

@@ -46,7 +46,12 @@ type httpDoer interface {
 // NewServer creates an HTTP client for a server address such as "https://192.168.1.10:8443". The client accepts only
 // the server key stored in pin. If pin has no key yet, the key of the first server that responds is stored in it.
 func NewServer(baseURL string, pin *keypin.Pin) *Server {
-	return &Server{keyPin: pin, baseURL: baseURL, client: newHTTPClient(pin, callTimeout), transferClient: newHTTPClient(pin, uploadResponseTimeout)}
+	return &Server{
+		keyPin:         pin,
+		baseURL:        baseURL,
+		client:         newHTTPClient(pin, callTimeout),
+		transferClient: newHTTPClient(pin, uploadResponseTimeout),
+	}
 }
 
 // Fingerprint returns the pinned server key, or zero if it is not known yet.

@@ -31,12 +31,22 @@ func TestServerErrorCodesArePreserved(t *testing.T) {
 		body   string
 		want   Error
 	}{
-		"problem":    {429, "", `{"code":"wrong_pin","message":"Mã PIN chưa đúng","retry_after":7}`, Error{Code: "wrong_pin", RetryAfter: 7 * time.Second}},
+		"problem": {
+			429,
+			"",
+			`{"code":"wrong_pin","message":"Mã PIN chưa đúng","retry_after":7}`,
+			Error{Code: "wrong_pin", RetryAfter: 7 * time.Second},
+		},
 		"header":     {503, "3", `{"code":"unavailable"}`, Error{Code: "unavailable", RetryAfter: 3 * time.Second}},
 		"proxy":      {502, "", "<html>", Error{Code: protocol.CodeUnavailable, Detail: "status 502"}},
 		"unknown":    {418, "", "", Error{Code: CodeOther, Detail: "status 418"}},
 		"redirected": {302, "", "", Error{Code: CodeOther, Detail: "status 302"}},
-		"absurd":     {429, "", `{"code":"too_many_attempts","retry_after":999999999}`, Error{Code: "too_many_attempts", RetryAfter: maxRetryAfter}},
+		"absurd": {
+			429,
+			"",
+			`{"code":"too_many_attempts","retry_after":999999999}`,
+			Error{Code: "too_many_attempts", RetryAfter: maxRetryAfter},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestServer(t, func(w http.ResponseWriter, _ *http.Request) {
@@ -151,8 +161,12 @@ func TestUploadReportsProgress(t *testing.T) {
 		_, _ = io.WriteString(w, `{"hash":"h","name":"Tờ trình 1.pdf","pages":3,"bytes":100000}`)
 	})
 	var reported []int64
-	got, err := s.Upload(context.Background(), UploadFile{Name: "Tờ trình 1.pdf", Size: 100_000, Open: openerFor(bytes.NewReader(make([]byte, 100_000))),
-		OnProgress: func(n int64) { reported = append(reported, n) }})
+	got, err := s.Upload(context.Background(), UploadFile{
+		Name:       "Tờ trình 1.pdf",
+		Size:       100_000,
+		Open:       openerFor(bytes.NewReader(make([]byte, 100_000))),
+		OnProgress: func(n int64) { reported = append(reported, n) },
+	})
 	if err != nil || got.Pages != 3 {
 		t.Fatalf("%+v %v", got, err)
 	}

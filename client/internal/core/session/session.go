@@ -127,12 +127,27 @@ func Start(o Options) *Session {
 	ctx, cancel := context.WithCancel(context.Background())
 	signal := func() chan struct{} { return make(chan struct{}, 1) }
 	s := &Session{
-		opt: o, ctx: ctx, cancel: cancel, connState: ConnConnecting, wakeActivityLoop: signal(),
-		wakeConnectLoop: signal(), wakePersistLoop: signal(), wakePrefetchLoop: signal(), wakeMeetingListLoop: signal(), wakeOrphanedOutboxLoop: signal(), wakeRecognitionLoop: signal(),
-		retryMeetingList: signal(),
-		replica:          replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
-		knownMeetingIDs:  map[string]bool{}, subscribedMeetingIDs: map[string]bool{}, followerCountsByStream: map[string]FollowerCounts{}, viewportByStream: map[string]Viewport{},
-		isFollowingByStream: map[string]bool{}, cacheSaveState: newUnsavedChanges(), documentDownloads: newDocumentDownloadState(), ink: newLiveAnnotationState(),
+		opt:                    o,
+		ctx:                    ctx,
+		cancel:                 cancel,
+		connState:              ConnConnecting,
+		wakeActivityLoop:       signal(),
+		wakeConnectLoop:        signal(),
+		wakePersistLoop:        signal(),
+		wakePrefetchLoop:       signal(),
+		wakeMeetingListLoop:    signal(),
+		wakeOrphanedOutboxLoop: signal(),
+		wakeRecognitionLoop:    signal(),
+		retryMeetingList:       signal(),
+		replica:                replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
+		knownMeetingIDs:        map[string]bool{},
+		subscribedMeetingIDs:   map[string]bool{},
+		followerCountsByStream: map[string]FollowerCounts{},
+		viewportByStream:       map[string]Viewport{},
+		isFollowingByStream:    map[string]bool{},
+		cacheSaveState:         newUnsavedChanges(),
+		documentDownloads:      newDocumentDownloadState(),
+		ink:                    newLiveAnnotationState(),
 	}
 	s.loadFromCache()
 	s.mu.Lock()
@@ -303,8 +318,14 @@ func (s *Session) sendFollowStatus() {
 func (s *Session) SendViewport(meetingID string, item meeting.ItemID, viewport Viewport) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{Kind: protocol.PresenceKindPresenterViewport, Document: string(viewport.Page.Document),
-		Version: viewport.Page.Version, Page: viewport.Page.Page, ViewportTop: viewport.Top, ViewportHeight: viewport.Height})
+	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{
+		Kind:           protocol.PresenceKindPresenterViewport,
+		Document:       string(viewport.Page.Document),
+		Version:        viewport.Page.Version,
+		Page:           viewport.Page.Page,
+		ViewportTop:    viewport.Top,
+		ViewportHeight: viewport.Height,
+	})
 }
 
 // followUpActions collects the follow-up actions of a state change.
@@ -394,19 +415,26 @@ func (s *Session) applyEffects(e replica.Effects) {
 func (s *Session) receivePresence(p replica.Presence) {
 	switch p.Kind {
 	case protocol.PresenceKindFollowerCount:
-		s.followerCountsByStream = copyMapWithEntry(s.followerCountsByStream, p.Stream, FollowerCounts{max(p.FollowerCount, 0), max(p.IndependentReaderCount, 0)})
+		s.followerCountsByStream = copyMapWithEntry(s.followerCountsByStream, p.Stream, FollowerCounts{
+			max(p.FollowerCount, 0),
+			max(p.IndependentReaderCount, 0),
+		})
 	case protocol.PresenceKindPresenterViewport:
 		top := min(max(p.ViewportTop, 0), 1)
 		s.viewportByStream = copyMapWithEntry(s.viewportByStream, p.Stream, Viewport{
-			Page: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
-			Top:  top, Height: min(max(p.ViewportHeight, 0), 1-top),
+			Page:   meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
+			Top:    top,
+			Height: min(max(p.ViewportHeight, 0), 1-top),
 		})
 	case protocol.PresenceKindLiveStrokes:
 		s.receiveStrokeSegments(p.Stream, p.Strokes)
 	case protocol.PresenceKindLaserPointer:
 		s.ink.laserPointerByStream = copyMapWithEntry(s.ink.laserPointerByStream, p.Stream, LaserPointer{
-			Page: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
-			X:    p.X, Y: p.Y, Hidden: p.PointerLeftPage, UpdatedAt: s.opt.Now(),
+			Page:      meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
+			X:         p.X,
+			Y:         p.Y,
+			Hidden:    p.PointerLeftPage,
+			UpdatedAt: s.opt.Now(),
 		})
 	case protocol.PresenceKindMeetingListChanged:
 		trySignal(s.wakeMeetingListLoop)

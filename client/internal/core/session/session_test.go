@@ -44,7 +44,11 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		if v := s.View(); v.ConnState != ConnOffline || len(v.Meetings[testMeetingID].Agenda) != 1 {
 			t.Fatalf("without a network: %s", v.ConnState)
 		}
-		f.execute(meeting.Actor{Person: "van", IsRoomSecretary: true}, meeting.AddItem{ID: "item-9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
+		f.execute(meeting.Actor{Person: "van", IsRoomSecretary: true}, meeting.AddItem{
+			ID:      "item-9",
+			Type:    meeting.ItemOther,
+			Details: meeting.ItemDetails{Title: "Khác"},
+		})
 		f.configure(func() { f.unreachable = false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
@@ -338,8 +342,18 @@ func TestPresenceUpdatesView(t *testing.T) {
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		f.configure(func() {
-			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamNameOfItem("item-1"), Body: []byte(`{"kind":"follower_count","follower_count":3,"independent_reader_count":-4}`)})
-			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamNameOfItem("item-1"), Body: []byte(`{"kind":"presenter_viewport","document":"doc","version":1,"page":2,"viewport_top":0.5,"viewport_height":7}`)})
+			f.broadcast(protocol.Message{
+				Type:   protocol.TypePresence,
+				Stream: streamNameOfItem("item-1"),
+				Body:   []byte(`{"kind":"follower_count","follower_count":3,"independent_reader_count":-4}`),
+			})
+			f.broadcast(protocol.Message{
+				Type:   protocol.TypePresence,
+				Stream: streamNameOfItem("item-1"),
+				Body: []byte(
+					`{"kind":"presenter_viewport","document":"doc","version":1,"page":2,"viewport_top":0.5,"viewport_height":7}`,
+				),
+			})
 		})
 		synctest.Wait()
 		v := s.View()

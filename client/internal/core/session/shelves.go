@@ -64,7 +64,8 @@ func (s *Session) prefetchedPartOfShelf(id string) meeting.State {
 	}
 	var read []readDocument
 	for _, folder := range shelf.Agenda {
-		if s.offlineFolders[protocol.ItemStream(id, string(folder))] || s.offlineFolders[protocol.ItemStream(id, string(shelf.Items[folder].Parent))] {
+		if s.offlineFolders[protocol.ItemStream(id, string(folder))] ||
+			s.offlineFolders[protocol.ItemStream(id, string(shelf.Items[folder].Parent))] {
 			contents[folder] = shelf.Contents[folder]
 			continue
 		}
@@ -84,5 +85,7 @@ func (s *Session) prefetchedPartOfShelf(id string) meeting.State {
 
 // Shelves lists the library shelves that exist and that the user may read.
 func (v View) Shelves() []protocol.MeetingSummary {
-	return slices.DeleteFunc(slices.Clone(v.NonMeetings), func(m protocol.MeetingSummary) bool { return !meeting.Purpose(m.Purpose).IsShelf() })
+	return slices.DeleteFunc(slices.Clone(v.NonMeetings), func(m protocol.MeetingSummary) bool {
+		return !meeting.Purpose(m.Purpose).IsShelf()
+	})
 }

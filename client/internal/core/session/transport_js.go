@@ -28,7 +28,12 @@ func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &browserSocket{server: s, messageReady: make(chan struct{}, 1), opened: make(chan struct{}), done: make(chan struct{})}
+	b := &browserSocket{
+		server:       s,
+		messageReady: make(chan struct{}, 1),
+		opened:       make(chan struct{}),
+		done:         make(chan struct{}),
+	}
 	url := "ws" + strings.TrimPrefix(s.BaseURL(), "http") + protocol.OpenSocket.At().Query("ticket", ticket.Ticket).Path
 	if err := b.open(url); err != nil {
 		return nil, wrapTransportError(ctx, err)

@@ -89,7 +89,10 @@ func newWebSocket(conn *websocket.Conn) *webSocket {
 	conn.SetReadLimit(protocol.MaxServerMessage)
 	conn.EnableWriteCompression(false)
 	w.extendReadDeadline()
-	conn.SetPongHandler(func(string) error { w.extendReadDeadline(); return nil })
+	conn.SetPongHandler(func(string) error {
+		w.extendReadDeadline()
+		return nil
+	})
 	conn.SetPingHandler(func(data string) error {
 		w.extendReadDeadline()
 		_ = conn.WriteControl(websocket.PongMessage, []byte(data), time.Now().Add(writeTimeout))

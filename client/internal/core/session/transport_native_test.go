@@ -30,7 +30,10 @@ func (o *singleConnListener) Accept() (net.Conn, error) {
 	}
 }
 
-func (o *singleConnListener) Close() error   { close(o.done); return nil }
+func (o *singleConnListener) Close() error {
+	close(o.done)
+	return nil
+}
 func (o *singleConnListener) Addr() net.Addr { return &net.TCPAddr{} }
 
 // dialPipe opens a socket over a pipe and passes the other end to serve.
@@ -127,7 +130,11 @@ func TestCloseCodesAndInvalidMessages(t *testing.T) {
 		code  int
 	}{
 		"code": {func(c *websocket.Conn) {
-			_ = c.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(protocol.CloseSignInRequired, ""), time.Now().Add(time.Second))
+			_ = c.WriteControl(
+				websocket.CloseMessage,
+				websocket.FormatCloseMessage(protocol.CloseSignInRequired, ""),
+				time.Now().Add(time.Second),
+			)
 		}, protocol.CloseSignInRequired},
 		"binary": {func(c *websocket.Conn) { _ = c.WriteMessage(websocket.BinaryMessage, []byte{1}) }, 0},
 		"long": {func(c *websocket.Conn) {

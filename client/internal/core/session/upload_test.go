@@ -44,12 +44,20 @@ func TestUploadResumes(t *testing.T) {
 				_, _ = io.WriteString(w, `{"hash":"h","name":"a.pdf","pages":1,"bytes":10000}`)
 			})
 			var last int64
-			_, err := s.Upload(context.Background(), UploadFile{ID: "u-1", Name: "a.pdf", Size: 10_000, Resume: c.again,
-				Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(whole)), nil }, OnProgress: func(n int64) { last = n }})
+			_, err := s.Upload(context.Background(), UploadFile{
+				ID:         "u-1",
+				Name:       "a.pdf",
+				Size:       10_000,
+				Resume:     c.again,
+				Open:       func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(whole)), nil },
+				OnProgress: func(n int64) { last = n },
+			})
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !bytes.Equal(got, whole[c.from:]) || !strings.Contains(query, fmt.Sprintf("name=a.pdf&upload=u-1&from=%d&size=10000", c.from)) || last != 10_000 {
+			if !bytes.Equal(got, whole[c.from:]) ||
+				!strings.Contains(query, fmt.Sprintf("name=a.pdf&upload=u-1&from=%d&size=10000", c.from)) ||
+				last != 10_000 {
 				t.Errorf("%d bytes, %s, progress reported %d", len(got), query, last)
 			}
 		})
@@ -63,8 +71,11 @@ func TestUploadOfAChangedFileIsNoNetworkFault(t *testing.T) {
 		}
 	})
 	for _, size := range []int{0, 99, 101} {
-		_, err := s.Upload(t.Context(), UploadFile{Name: "a.pdf", Size: 100,
-			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(make([]byte, size))), nil }})
+		_, err := s.Upload(t.Context(), UploadFile{
+			Name: "a.pdf",
+			Size: 100,
+			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(make([]byte, size))), nil },
+		})
 		if CodeOf(err) != CodeFileUnreadable {
 			t.Errorf("%d bytes instead of 100: %v", size, err)
 		}

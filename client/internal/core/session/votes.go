@@ -33,7 +33,12 @@ func (s *Server) CastSecretBallot(ctx context.Context, b protocol.SecretBallot) 
 	}
 	reqCtx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	r, err := httpmsg.NewRequestWithContext(reqCtx, httpmsg.MethodPost, s.BaseURL()+protocol.CastSecretBallot.At().Path, bytes.NewReader(data))
+	r, err := httpmsg.NewRequestWithContext(
+		reqCtx,
+		httpmsg.MethodPost,
+		s.BaseURL()+protocol.CastSecretBallot.At().Path,
+		bytes.NewReader(data),
+	)
 	if err != nil {
 		return false, &Error{Code: CodeOther, Err: err}
 	}

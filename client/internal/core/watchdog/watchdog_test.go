@@ -74,7 +74,10 @@ func TestReportContainsBlockedGoroutine(t *testing.T) {
 	<-begun
 	at := time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 	var log bytes.Buffer
-	report := NewHangReporter(dir, func() time.Time { at = at.Add(time.Minute); return at }, &log)
+	report := NewHangReporter(dir, func() time.Time {
+		at = at.Add(time.Minute)
+		return at
+	}, &log)
 	for range maxDumpFiles + 3 {
 		report("screen", true)
 	}

@@ -73,7 +73,8 @@ func shrinkEmblem(source image.Image) []byte {
 		img := image.NewNRGBA(image.Rect(0, 0, max(bounds.Dx()*side/longest, 1), max(bounds.Dy()*side/longest, 1)))
 		draw.CatmullRom.Scale(img, img.Rect, source, source.Bounds(), draw.Src, nil)
 		if side == min(longest, roster.MaxEmblemSide) {
-			source = &image.NRGBA{Pix: bytes.Clone(img.Pix), Stride: img.Stride, Rect: img.Rect} // later attempts need not read the large original
+			// later attempts need not read the large original
+			source = &image.NRGBA{Pix: bytes.Clone(img.Pix), Stride: img.Stride, Rect: img.Rect}
 		}
 		for i, v := range img.Pix {
 			img.Pix[i] = uint8((int(v) + 8) / 17 * 17) //nolint:gosec // at most 255; 16 levels per channel compress far better

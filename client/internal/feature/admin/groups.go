@@ -22,7 +22,11 @@ type Group struct {
 
 // groupFlags returns the flags of p that a group stores as roles.
 func groupFlags(p *meeting.Participant) map[roster.GroupRole]*bool {
-	return map[roster.GroupRole]*bool{roster.GroupRoleVotingMember: &p.Member, roster.GroupRoleChairman: &p.Chairman, roster.GroupRoleWholeMeeting: &p.WholeMeetingGuest}
+	return map[roster.GroupRole]*bool{
+		roster.GroupRoleVotingMember: &p.Member,
+		roster.GroupRoleChairman:     &p.Chairman,
+		roster.GroupRoleWholeMeeting: &p.WholeMeetingGuest,
+	}
 }
 
 // Groups returns the room's saved groups, sorted by name.

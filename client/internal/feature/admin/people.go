@@ -35,7 +35,14 @@ type PeopleView struct {
 // People returns the view model of the roster.
 func (svc *RoomService) People() PeopleView {
 	v := svc.device.SessionView()
-	out := PeopleView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.AutocompleteLists, CanEdit: v.Me.Admin, CanEditLists: v.Me.IsSecretary(), Locked: v.Roster.Locked}
+	out := PeopleView{
+		Status:          agenda.SyncStatusOf(v),
+		RoomName:        v.Roster.Name,
+		SuggestionLists: v.Roster.AutocompleteLists,
+		CanEdit:         v.Me.Admin,
+		CanEditLists:    v.Me.IsSecretary(),
+		Locked:          v.Roster.Locked,
+	}
 	out.Org = v.Roster.Org
 	out.Halls = v.Roster.SortedHalls()
 	out.People = rosterRows.Get(v.Memo, "", agenda.RosterPeople(v))

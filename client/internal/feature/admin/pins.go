@@ -57,7 +57,12 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 		}
 		svc.generateHandouts(ctx, s, p, onProgress)
 	}, func(err error) {
-		onProgress(BulkPINChangeProgress{TotalCount: len(all), FailedPeople: all, ErrorCode: device.ErrorCode(err), Finished: true})
+		onProgress(BulkPINChangeProgress{
+			TotalCount:   len(all),
+			FailedPeople: all,
+			ErrorCode:    device.ErrorCode(err),
+			Finished:     true,
+		})
 	})
 }
 
@@ -88,7 +93,12 @@ func (svc *RoomService) RetryPINHandouts(batch BulkPINChangeProgress, onProgress
 		})
 }
 
-func (svc *RoomService) generateHandouts(ctx context.Context, s *session.Server, batch BulkPINChangeProgress, onProgress func(BulkPINChangeProgress)) {
+func (svc *RoomService) generateHandouts(
+	ctx context.Context,
+	s *session.Server,
+	batch BulkPINChangeProgress,
+	onProgress func(BulkPINChangeProgress),
+) {
 	batch.Finished = true
 	if batch.DoneCount > 0 {
 		request := protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: batch.Handouts}

@@ -55,7 +55,12 @@ func yearRows(calendar workday.Calendar, now time.Time) (out []YearDaysOffRow) {
 	for _, year := range years {
 		_, entered := calendar[year]
 		day := time.Date(year, time.January, 1, 0, 0, 0, 0, workday.VietnamTimeZone)
-		out = append(out, YearDaysOffRow{Year: year, HolidaySchedule: calendar.ScheduleFor(year), DaysOffEntered: entered, DaysOffKnown: calendar.HasHolidaySchedule(day)})
+		out = append(out, YearDaysOffRow{
+			Year:            year,
+			HolidaySchedule: calendar.ScheduleFor(year),
+			DaysOffEntered:  entered,
+			DaysOffKnown:    calendar.HasHolidaySchedule(day),
+		})
 	}
 	return out
 }
@@ -74,7 +79,12 @@ func (svc *RoomService) Rules() RulesView {
 	}
 	for _, r := range poll.BuiltinRules() {
 		if r.Need != (poll.RequiredFraction{}) {
-			out.BuiltInRules = append(out.BuiltInRules, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, SourceCitation: r.SourceWithStatus(), Threshold: r.Need.Phrase(r.Base), Examples: r.DescribeRequiredVotesForSizes(exampleCommitteeSizes...)})
+			out.BuiltInRules = append(out.BuiltInRules, RuleRow{
+				Name:           poll.Phrase{Key: "vote.set." + r.Set},
+				SourceCitation: r.SourceWithStatus(),
+				Threshold:      r.Need.Phrase(r.Base),
+				Examples:       r.DescribeRequiredVotesForSizes(exampleCommitteeSizes...),
+			})
 		}
 	}
 	return out
@@ -93,7 +103,13 @@ func (svc *RoomService) MeetingRules(meetingID string) RulesView {
 // been saved.
 func RuleRowOf(r roster.Rule) RuleRow {
 	p := poll.RuleFromRoster(r)
-	return RuleRow{Rule: r, Name: poll.LiteralPhrase(r.Name), SourceCitation: p.SourcePhrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.DescribeRequiredVotesForSizes(exampleCommitteeSizes...)}
+	return RuleRow{
+		Rule:           r,
+		Name:           poll.LiteralPhrase(r.Name),
+		SourceCitation: p.SourcePhrase(),
+		Threshold:      p.Need.Phrase(p.Base),
+		Examples:       p.DescribeRequiredVotesForSizes(exampleCommitteeSizes...),
+	}
 }
 
 // RemoveRule deletes a rule. Existing votes are not affected.

@@ -44,17 +44,30 @@ func (v OrgView) People() (out []device.PersonRow) {
 // Org returns the view model of the units and standing bodies.
 func (svc *RoomService) Org() OrgView {
 	v := svc.device.SessionView()
-	return OrgView{Room: v.Roster, Me: roster.Actor{Person: v.Me.ID, Today: org.DateOf(v.Now(svc.device.Now()))}, UnitInvitations: v.UnitInvitations}
+	return OrgView{
+		Room:            v.Roster,
+		Me:              roster.Actor{Person: v.Me.ID, Today: org.DateOf(v.Now(svc.device.Now()))},
+		UnitInvitations: v.UnitInvitations,
+	}
 }
 
 // orgErrorCodes maps a refusal's code and field to a code whose text explains the case.
 var orgErrorCodes = map[[2]string]string{
-	{"delegation_cycle", "unit.parent"}: "unit_cycle", {"id_already_used", "unit.name"}: "unit_name_taken", {"too_many", "unit.levels"}: "unit_too_deep",
-	{"in_use", "unit"}: "org_in_use", {"in_use", "body"}: "org_in_use", {"in_use", "rule"}: "rule_of_body",
-	{"id_already_used", "position"}: "period_overlap", {"id_already_used", "member"}: "period_overlap", {"id_already_used", "member.chairman"}: "two_chairmen",
-	{"invalid", "period"}: "period_order", {"invalid", "workbook"}: "workbook", {"invalid", "workbook.header"}: "workbook_header",
-	{"too_many", "workbook.rows"}: "workbook_too_large", {"invalid", "unit.letterhead"}: "letterhead",
-	{"not_found", "issuing"}: "used_for_issuing",
+	{"delegation_cycle", "unit.parent"}:    "unit_cycle",
+	{"id_already_used", "unit.name"}:       "unit_name_taken",
+	{"too_many", "unit.levels"}:            "unit_too_deep",
+	{"in_use", "unit"}:                     "org_in_use",
+	{"in_use", "body"}:                     "org_in_use",
+	{"in_use", "rule"}:                     "rule_of_body",
+	{"id_already_used", "position"}:        "period_overlap",
+	{"id_already_used", "member"}:          "period_overlap",
+	{"id_already_used", "member.chairman"}: "two_chairmen",
+	{"invalid", "period"}:                  "period_order",
+	{"invalid", "workbook"}:                "workbook",
+	{"invalid", "workbook.header"}:         "workbook_header",
+	{"too_many", "workbook.rows"}:          "workbook_too_large",
+	{"invalid", "unit.letterhead"}:         "letterhead",
+	{"not_found", "issuing"}:               "used_for_issuing",
 }
 
 func explainOrgError(err error) error {
@@ -183,7 +196,12 @@ func (svc *RoomService) UnitMeetings(unit org.UnitID, role protocol.UnitRole, do
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (out []UnitMeeting, err error) {
 		list, err := session.Fetch(ctx, s, protocol.ListUnitMeetings.At(string(unit)).Query("role", string(role)))
 		for _, m := range list.Meetings {
-			out = append(out, UnitMeeting{agenda.NewMeetingRow(m.MeetingSummary, svc.device.Now()), m.AttendingUnits, m.PreparingUnits, m.Invitations})
+			out = append(out, UnitMeeting{
+				agenda.NewMeetingRow(m.MeetingSummary, svc.device.Now()),
+				m.AttendingUnits,
+				m.PreparingUnits,
+				m.Invitations,
+			})
 		}
 		return out, err
 	})

@@ -110,7 +110,15 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 	copies := map[meeting.ItemID]meeting.ItemID{}
 	for _, old := range items {
 		details, _ := itemDetails(s, old)
-		copies[old], err = svc.copyItem(id, s, old, copies[s.Items[old].Parent], details, included, options.OtherDocuments || isUnfinished(s, old))
+		copies[old], err = svc.copyItem(
+			id,
+			s,
+			old,
+			copies[s.Items[old].Parent],
+			details,
+			included,
+			options.OtherDocuments || isUnfinished(s, old),
+		)
 		if err != nil {
 			return id, err
 		}
@@ -128,7 +136,13 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 }
 
 // copyParticipants returns the set of the new meeting's participants. items are the items that will be copied.
-func (svc *MeetingService) copyParticipants(meetingID string, v session.View, s meeting.State, items []meeting.ItemID, itemsOnly bool) (map[meeting.PersonID]bool, error) {
+func (svc *MeetingService) copyParticipants(
+	meetingID string,
+	v session.View,
+	s meeting.State,
+	items []meeting.ItemID,
+	itemsOnly bool,
+) (map[meeting.PersonID]bool, error) {
 	included := map[meeting.PersonID]bool{v.Me.ID: true}
 	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		invited := func(item meeting.ItemID) bool { return slices.Contains(s.Items[item].Audience, p.Person) }
@@ -173,7 +187,14 @@ func (svc *MeetingService) addTaskReviewIfNeeded(meetingID, kind string) {
 
 // copyItem copies one agenda item to the new meeting. A sub-item is placed under the copy of its parent. The item's
 // reporter and audience are copied only if they are participants of the new meeting.
-func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original, parent meeting.ItemID, details meeting.ItemDetails, included map[meeting.PersonID]bool, withDocuments bool) (meeting.ItemID, error) {
+func (svc *MeetingService) copyItem(
+	meetingID string,
+	s meeting.State,
+	original, parent meeting.ItemID,
+	details meeting.ItemDetails,
+	included map[meeting.PersonID]bool,
+	withDocuments bool,
+) (meeting.ItemID, error) {
 	i := s.Items[original]
 	if !included[details.Reporter] {
 		details.Reporter = ""
@@ -185,8 +206,16 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 		}
 	}
 	item := meeting.ItemID(uuid.NewString())
-	err := svc.device.Submit(meetingID, meeting.AddItem{ID: item, Parent: parent, Type: i.Kind, Details: details, Minutes: i.Minutes,
-		Restricted: i.Restricted, Audience: audience, Wider: i.Wider})
+	err := svc.device.Submit(meetingID, meeting.AddItem{
+		ID:         item,
+		Parent:     parent,
+		Type:       i.Kind,
+		Details:    details,
+		Minutes:    i.Minutes,
+		Restricted: i.Restricted,
+		Audience:   audience,
+		Wider:      i.Wider,
+	})
 	if script := s.Scripts[original]; err == nil && script != "" && isUnfinished(s, original) {
 		err = svc.device.Submit(meetingID, meeting.SetScript{Item: item, Text: script})
 	}

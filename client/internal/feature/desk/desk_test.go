@@ -24,9 +24,17 @@ func TestDraftPublishChecks(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("empty: %v, want %v", got, want)
 	}
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})
+	m.MustExecute("van", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}},
+	})
 	m.AddItem("1", 0)
-	if got, want := keys(), []string{"desk.lacking", "desk.lacking_reporter", "desk.lacking_chairman", "desk.lacking_rules", "desk.lacking_issuing"}; !slices.Equal(got, want) {
+	if got, want := keys(), []string{
+		"desk.lacking",
+		"desk.lacking_reporter",
+		"desk.lacking_chairman",
+		"desk.lacking_rules",
+		"desk.lacking_issuing",
+	}; !slices.Equal(got, want) {
 		t.Errorf("an item without documents: %v, want %v", got, want)
 	}
 	if v := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime); !v.CanPublish {
@@ -45,7 +53,9 @@ func TestDraftPublishChecks(t *testing.T) {
 func TestCheckWarnsOfGuestsWithoutItems(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"khach", "moi"} {
-		m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}}})
+		m.MustExecute("van", meeting.SetParticipant{
+			Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}},
+		})
 	}
 	m.AddItem("1", 3)
 	m.AddItem("2", 3)
@@ -78,7 +88,10 @@ func TestSecretaryIsNotCountedAsDelegate(t *testing.T) {
 	}
 	m.MustExecute("van", meeting.RemoveParticipant{Person: "ngan"})
 	lacks := func() bool {
-		return slices.ContainsFunc(buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).PublishProblems, func(c PublishProblem) bool { return c.MessageKey == "desk.lacking_people" })
+		return slices.ContainsFunc(
+			buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).PublishProblems,
+			func(c PublishProblem) bool { return c.MessageKey == "desk.lacking_people" },
+		)
 	}
 	if !lacks() {
 		t.Error("no warning for a meeting with only a chair and a secretary")
@@ -120,7 +133,9 @@ func TestSecretaryIsToldThatAResolutionHasNoDraft(t *testing.T) {
 
 func TestSecretaryIsToldThatARestrictedItemLeavesTheChairOut(t *testing.T) {
 	m := agendatest.New(t)
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}}})
+	m.MustExecute("van", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}},
+	})
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "mai", Name: "Mai", Member: true}})
 	m.AddItem("1", 0)
 	for who, want := range map[meeting.PersonID]bool{"mai": true, "tuong": false} {

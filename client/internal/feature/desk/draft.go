@@ -26,8 +26,17 @@ func (svc *MeetingService) CreateMeeting(f MeetingForm) (id string, err error) {
 // among its siblings.
 func (svc *MeetingService) AddItem(meetingID string, f ItemForm, before meeting.ItemID) (item meeting.ItemID, err error) {
 	item = meeting.ItemID(uuid.NewString())
-	err = svc.device.Submit(meetingID, meeting.AddItem{ID: item, Parent: f.Parent, Before: before, Type: f.Kind, Details: f.details(), Minutes: f.PlannedMinutes,
-		Restricted: f.Restricted, Audience: f.Audience, Wider: f.AudienceWiderThanParent})
+	err = svc.device.Submit(meetingID, meeting.AddItem{
+		ID:         item,
+		Parent:     f.Parent,
+		Before:     before,
+		Type:       f.Kind,
+		Details:    f.details(),
+		Minutes:    f.PlannedMinutes,
+		Restricted: f.Restricted,
+		Audience:   f.Audience,
+		Wider:      f.AudienceWiderThanParent,
+	})
 	if err != nil {
 		return "", err
 	}
@@ -42,7 +51,14 @@ func (svc *MeetingService) FindDocument(meetingID string, item meeting.ItemID, d
 // NewVersionCommand returns the command that makes a file the document's latest version. The file can be, for example,
 // one of the document's earlier versions.
 func NewVersionCommand(item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) meeting.ReplaceDocument {
-	return meeting.ReplaceDocument{Item: item, Document: doc, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes}
+	return meeting.ReplaceDocument{
+		Item:     item,
+		Document: doc,
+		Hash:     v.Hash,
+		Name:     v.Name,
+		Pages:    v.Pages,
+		Bytes:    v.Bytes,
+	}
 }
 
 // RestoreDocument restores a removed document with its ID, versions and annotations. The document is placed in front of
@@ -51,7 +67,17 @@ func (svc *MeetingService) RestoreDocument(meetingID string, item meeting.ItemID
 	for n, v := range doc.Versions {
 		var cmd meeting.Command = NewVersionCommand(item, doc.ID, v)
 		if n == 0 {
-			cmd = meeting.AttachDocument{Item: item, Document: doc.ID, Title: doc.Title, Type: doc.Kind, Handling: doc.Handling, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes}
+			cmd = meeting.AttachDocument{
+				Item:     item,
+				Document: doc.ID,
+				Title:    doc.Title,
+				Type:     doc.Kind,
+				Handling: doc.Handling,
+				Hash:     v.Hash,
+				Name:     v.Name,
+				Pages:    v.Pages,
+				Bytes:    v.Bytes,
+			}
 		}
 		if err := svc.device.Submit(meetingID, cmd); err != nil {
 			return err
@@ -65,7 +91,14 @@ func (svc *MeetingService) RestoreDocument(meetingID string, item meeting.ItemID
 
 // RotatePages creates a new version of a document with the given pages (1-based; all if empty) rotated clockwise by a
 // multiple of 90 degrees. Annotations stay on the old version. done is called once, on any goroutine.
-func (svc *MeetingService) RotatePages(meetingID string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error)) {
+func (svc *MeetingService) RotatePages(
+	meetingID string,
+	item meeting.ItemID,
+	doc meeting.DocumentID,
+	pages []int,
+	degrees int,
+	done func(error),
+) {
 	d, ok := svc.FindDocument(meetingID, item, doc)
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		if !ok {
@@ -75,7 +108,12 @@ func (svc *MeetingService) RotatePages(meetingID string, item meeting.ItemID, do
 		rotation := protocol.RotatePagesRequest{Degrees: degrees, Pages: pages}
 		got, err := session.Fetch(ctx, s, protocol.RotatePages.With(rotation, meetingID, string(item), d.LatestVersion().Hash))
 		if err == nil {
-			err = svc.device.Submit(meetingID, NewVersionCommand(item, doc, meeting.Version{Hash: got.Hash, Name: got.Name, Pages: got.Pages, Bytes: got.Bytes}))
+			err = svc.device.Submit(meetingID, NewVersionCommand(item, doc, meeting.Version{
+				Hash:  got.Hash,
+				Name:  got.Name,
+				Pages: got.Pages,
+				Bytes: got.Bytes,
+			}))
 		}
 		done(err)
 	}, done)

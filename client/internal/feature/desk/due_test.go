@@ -50,23 +50,40 @@ func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 	}
 	intime := starts.AddDate(0, 0, -3)
 	late := starts.AddDate(0, 0, -2)
-	s := meeting.State{Description: meeting.Description{Title: "x", Starts: starts}, Phase: meeting.Draft, Agenda: []meeting.ItemID{"1", "2", "3"},
-		People: map[meeting.PersonID]meeting.Participant{"me": {Person: "me", Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}, "you": {Person: "you", Member: true, Chairman: true}},
+	s := meeting.State{
+		Description: meeting.Description{Title: "x", Starts: starts},
+		Phase:       meeting.Draft,
+		Agenda:      []meeting.ItemID{"1", "2", "3"},
+		People: map[meeting.PersonID]meeting.Participant{
+			"me":  {Person: "me", Roles: []meeting.Role{meeting.Secretary, meeting.Chair}},
+			"you": {Person: "you", Member: true, Chairman: true},
+		},
 		Items: map[meeting.ItemID]meeting.AgendaItem{
 			"1": {ID: "1", Kind: meeting.ItemReport, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "a", Reporter: "you"}},
 			"2": {ID: "2", Kind: meeting.ItemDiscuss, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "b"}},
 			"3": {ID: "3", Kind: meeting.ItemOther, State: meeting.Waiting, Details: meeting.ItemDetails{Title: "c"}}},
-		Contents: map[meeting.ItemID]meeting.Content{"1": {Documents: []meeting.Document{doc("a", intime), doc("b", intime, late)}}, "2": {Documents: []meeting.Document{doc("c", late)}}, "3": {Documents: []meeting.Document{doc("d", intime)}}}}
+		Contents: map[meeting.ItemID]meeting.Content{
+			"1": {Documents: []meeting.Document{doc("a", intime), doc("b", intime, late)}},
+			"2": {Documents: []meeting.Document{doc("c", late)}},
+			"3": {Documents: []meeting.Document{doc("d", intime)}},
+		},
+	}
 	v := session.View{Meetings: map[string]meeting.State{"m": s}}
 	v.Me.ID = "me"
 	got := buildEditorView(v, "m", nil, starts)
 	if !got.DocumentDeadlinePassed || got.WorkingDaysFromDeadlineToMeeting != 3 || !got.CanPublish {
 		t.Errorf("overdue %t, %d days, can be sent %t", got.DocumentDeadlinePassed, got.WorkingDaysFromDeadlineToMeeting, got.CanPublish)
 	}
-	want := []PublishProblem{{MessageKey: "desk.lacking_reporter", Count: 1, Items: []meeting.ItemID{"2"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"1", "2"}},
-		{MessageKey: "desk.lacking_issuing"}}
+	want := []PublishProblem{
+		{MessageKey: "desk.lacking_reporter", Count: 1, Items: []meeting.ItemID{"2"}},
+		{MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"1", "2"}},
+		{MessageKey: "desk.lacking_issuing"},
+	}
 	if !slices.EqualFunc(got.PublishProblems, want, func(a, b PublishProblem) bool {
-		return a.MessageKey == b.MessageKey && a.Count == b.Count && a.BlocksPublishing == b.BlocksPublishing && slices.Equal(a.Items, b.Items)
+		return a.MessageKey == b.MessageKey &&
+			a.Count == b.Count &&
+			a.BlocksPublishing == b.BlocksPublishing &&
+			slices.Equal(a.Items, b.Items)
 	}) {
 		t.Errorf("checks %+v, want %+v", got.PublishProblems, want)
 	}

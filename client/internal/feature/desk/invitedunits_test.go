@@ -10,9 +10,16 @@ import (
 )
 
 func TestUnitWithoutAnActiveAdministratorIsUnreachable(t *testing.T) {
-	room := roster.State{People: map[roster.PersonID]roster.Person{"an": {Name: "An"}, "binh": {Name: "Bình"}}, Locked: map[roster.PersonID]bool{"binh": true},
-		Org: org.Apply(org.State{}, org.Change{Units: []org.Unit{{ID: "dept", Name: "Sở", Admins: []roster.PersonID{"an"}},
-			{ID: "office", Name: "Phòng", Parent: "dept"}, {ID: "locked", Name: "Đội", Admins: []roster.PersonID{"binh"}}, {ID: "named", Name: "Trạm"}}})}
+	room := roster.State{
+		People: map[roster.PersonID]roster.Person{"an": {Name: "An"}, "binh": {Name: "Bình"}},
+		Locked: map[roster.PersonID]bool{"binh": true},
+		Org: org.Apply(org.State{}, org.Change{Units: []org.Unit{
+			{ID: "dept", Name: "Sở", Admins: []roster.PersonID{"an"}},
+			{ID: "office", Name: "Phòng", Parent: "dept"},
+			{ID: "locked", Name: "Đội", Admins: []roster.PersonID{"binh"}},
+			{ID: "named", Name: "Trạm"},
+		}}),
+	}
 	rows := invitedUnitRows(map[org.UnitID]meeting.UnitInvitation{"office": {Name: "Phòng"}, "locked": {Name: "Đội"},
 		"named": {Name: "Trạm", Attendees: []meeting.PersonID{"an"}}}, room)
 	want := []InvitedUnitRow{{ID: "locked", Name: "Đội"}, {ID: "office", Name: "Phòng", AdminNames: []string{"An"}},

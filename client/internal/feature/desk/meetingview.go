@@ -44,7 +44,11 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		out.PlannedMinutes += int(i.PlannedTime / time.Minute)
 	}
 	if !s.Starts.IsZero() {
-		out.DocumentDeadline, out.WorkingDaysFromDeadlineToMeeting = documentDeadline(v.Roster.DaysOff, s.Description.Kind, s.Starts.Local())
+		out.DocumentDeadline, out.WorkingDaysFromDeadlineToMeeting = documentDeadline(
+			v.Roster.DaysOff,
+			s.Description.Kind,
+			s.Starts.Local(),
+		)
 		out.DocumentDeadlinePassed = isAfterDay(c.Now.Local(), out.DocumentDeadline)
 		out.ProposedSubmissionDeadline = proposeSubmissionDeadline(v.Roster.DaysOff, out.DocumentDeadline, s.Starts, c.Now.Local())
 		out.DeadlineUncertain = !v.Roster.DaysOff.HasHolidaySchedule(out.DocumentDeadline) || !v.Roster.DaysOff.HasHolidaySchedule(s.Starts)
@@ -68,8 +72,12 @@ type peopleInput struct {
 var editorPeople = memo.New("editor's people", func(c peopleInput) (out MeetingEditorView) {
 	for _, p := range c.Participants() {
 		_, known := c.View.Roster.People[p.Person]
-		out.People = append(out.People, ParticipantRow{Participant: p, RoleMessageKey: roleMessageKey(p), InRoster: known,
-			MustAttendInPerson: p.ExpectsRSVP() && !c.State.MayBeRepresented(p.Person, c.View.Roster)})
+		out.People = append(out.People, ParticipantRow{
+			Participant:        p,
+			RoleMessageKey:     roleMessageKey(p),
+			InRoster:           known,
+			MustAttendInPerson: p.ExpectsRSVP() && !c.State.MayBeRepresented(p.Person, c.View.Roster),
+		})
 		out.countParticipant(p)
 	}
 	for _, p := range agenda.RosterPeople(c.View) {
@@ -123,8 +131,21 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	}
 	busy, failed, doubtful := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItemDocumentsAndAudiences(v.Items)
-	for _, k := range []PublishProblem{busy, failed, doubtful, noDocuments, tinyAudience, c.checkItemsWithoutChair(v), c.checkGuestsWithoutItems(v), checkMissingReporters(v),
-		c.checkAdoptionsWithoutDraft(v), c.checkLateDocuments(v), checkInvitedUnits(v.UnitRows), c.checkGuestHonorifics(), {MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)}} {
+	for _, k := range []PublishProblem{
+		busy,
+		failed,
+		doubtful,
+		noDocuments,
+		tinyAudience,
+		c.checkItemsWithoutChair(v),
+		c.checkGuestsWithoutItems(v),
+		checkMissingReporters(v),
+		c.checkAdoptionsWithoutDraft(v),
+		c.checkLateDocuments(v),
+		checkInvitedUnits(v.UnitRows),
+		c.checkGuestHonorifics(),
+		{MessageKey: "desk.lacking_members", Count: len(v.MemberUpdates)},
+	} {
 		if k.Count > 0 {
 			out = append(out, k)
 		}
@@ -213,7 +234,8 @@ func (c meetingContext) checkGuestsWithoutItems(v MeetingEditorView) PublishProb
 		return out
 	}
 	for _, p := range c.State.People {
-		if p.HasRole(meeting.Guest) && !slices.ContainsFunc(v.Items, func(i agenda.ItemRow) bool { return slices.Contains(i.Audience, p.Person) }) {
+		if p.HasRole(meeting.Guest) &&
+			!slices.ContainsFunc(v.Items, func(i agenda.ItemRow) bool { return slices.Contains(i.Audience, p.Person) }) {
 			out.Count++
 		}
 	}
@@ -232,12 +254,30 @@ func (c meetingContext) hasDelegates() bool {
 
 // MeetingFormOf returns the editable fields of a meeting's description.
 func MeetingFormOf(d meeting.Description) MeetingForm {
-	return MeetingForm{Title: d.Title, Kind: d.Kind, Place: d.Place, Starts: d.Starts, Ends: d.Ends, FormOfAddress: d.Address, Body: d.Body, HostUnit: d.HostUnit}
+	return MeetingForm{
+		Title:         d.Title,
+		Kind:          d.Kind,
+		Place:         d.Place,
+		Starts:        d.Starts,
+		Ends:          d.Ends,
+		FormOfAddress: d.Address,
+		Body:          d.Body,
+		HostUnit:      d.HostUnit,
+	}
 }
 
 // Description is the inverse of MeetingFormOf.
 func (f MeetingForm) Description() meeting.Description {
-	return meeting.Description{Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends, Address: f.FormOfAddress, Body: f.Body, HostUnit: f.HostUnit}
+	return meeting.Description{
+		Title:    f.Title,
+		Kind:     f.Kind,
+		Place:    f.Place,
+		Starts:   f.Starts,
+		Ends:     f.Ends,
+		Address:  f.FormOfAddress,
+		Body:     f.Body,
+		HostUnit: f.HostUnit,
+	}
 }
 
 func (f ItemForm) details() meeting.ItemDetails {
@@ -251,8 +291,17 @@ func (f ItemForm) ChangeCommand(item meeting.ItemID) meeting.ChangeItem {
 
 // ItemFormOf returns the editable fields of an item.
 func ItemFormOf(i agenda.ItemRow) ItemForm {
-	return ItemForm{Title: i.Title, Unit: i.Unit, Reporter: i.ReporterID, Kind: i.Kind, PlannedMinutes: int(i.PlannedTime / time.Minute),
-		Parent: i.Parent, Restricted: i.Restricted, Audience: i.Audience, AudienceWiderThanParent: i.AudienceWiderThanParent}
+	return ItemForm{
+		Title:                   i.Title,
+		Unit:                    i.Unit,
+		Reporter:                i.ReporterID,
+		Kind:                    i.Kind,
+		PlannedMinutes:          int(i.PlannedTime / time.Minute),
+		Parent:                  i.Parent,
+		Restricted:              i.Restricted,
+		Audience:                i.Audience,
+		AudienceWiderThanParent: i.AudienceWiderThanParent,
+	}
 }
 
 // MeetingEditorView returns the view model of the secretary's screen for one meeting.

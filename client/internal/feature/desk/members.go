@@ -46,7 +46,12 @@ func withoutMembership(p meeting.Participant) meeting.Participant {
 
 // withCurrentMembers adapts copied participants to the body of the new meeting. It omits former members, unless they
 // are secretaries.
-func withCurrentMembers(people map[meeting.PersonID]meeting.Participant, room roster.State, desc meeting.Description, now time.Time) map[meeting.PersonID]meeting.Participant {
+func withCurrentMembers(
+	people map[meeting.PersonID]meeting.Participant,
+	room roster.State,
+	desc meeting.Description,
+	now time.Time,
+) map[meeting.PersonID]meeting.Participant {
 	out := map[meeting.PersonID]meeting.Participant{}
 	for id, p := range people {
 		if desc.Body == "" || !p.Member {

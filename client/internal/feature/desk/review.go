@@ -28,8 +28,10 @@ func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item me
 			return
 		}
 		done(svc.attachTaskReview(meetingID, File{
-			Name: task.TaskReviewItemTitle + ".pdf", Title: task.TaskReviewItemTitle, Size: int64(len(list.Data)),
-			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(list.Data)), nil },
+			Name:  task.TaskReviewItemTitle + ".pdf",
+			Title: task.TaskReviewItemTitle,
+			Size:  int64(len(list.Data)),
+			Open:  func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(list.Data)), nil },
 		}))
 	}, func(err error) { done("", err) })
 }

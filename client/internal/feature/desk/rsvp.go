@@ -42,8 +42,12 @@ func (v InvitationResponsesView) InviteeCount() int {
 }
 
 func (c meetingContext) invitationResponses() InvitationResponsesView {
-	out := InvitationResponsesView{CanRecordResponses: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed &&
-		!c.State.IsPostponed()}
+	out := InvitationResponsesView{
+		CanRecordResponses: c.State.People[c.Me].HasRole(meeting.Secretary) &&
+			c.State.Phase != meeting.Draft &&
+			c.State.Phase != meeting.Closed &&
+			!c.State.IsPostponed(),
+	}
 	standIns := c.State.StandIns()
 	for _, p := range c.Participants() {
 		if !p.ExpectsRSVP() {
@@ -94,7 +98,15 @@ func (v InvitationResponsesView) withCheckIns(s meeting.State) InvitationRespons
 // device's copy of the roster yet.
 func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonID, account roster.Person) (err error) {
 	s := svc.device.SessionView().Meetings[meetingID]
-	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: absentee, WholeMeetingGuest: s.People[absentee].WholeMeetingGuest}
+	p := meeting.Participant{
+		Person:            account.ID,
+		Name:              account.Name,
+		Position:          account.Position,
+		Unit:              account.Unit,
+		Order:             account.Order,
+		StandInFor:        absentee,
+		WholeMeetingGuest: s.People[absentee].WholeMeetingGuest,
+	}
 	if s.People[absentee].HasRole(meeting.Guest) {
 		p.Roles = []meeting.Role{meeting.Guest}
 	}
@@ -106,7 +118,11 @@ func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonI
 		if i.Restricted || !slices.Contains(i.Audience, absentee) {
 			continue
 		}
-		err = svc.device.Submit(meetingID, meeting.SetAudience{ID: item, Audience: append(slices.Clone(i.Audience), account.ID), Wider: i.Wider})
+		err = svc.device.Submit(meetingID, meeting.SetAudience{
+			ID:       item,
+			Audience: append(slices.Clone(i.Audience), account.ID),
+			Wider:    i.Wider,
+		})
 		if err != nil {
 			return err
 		}

@@ -57,7 +57,12 @@ func (svc *MeetingService) SubmitDocument(meetingID string, item meeting.ItemID,
 // as the command ID, so the server executes a retried command only once.
 func registerSubmission(login *device.Login, u *uploadJob, response protocol.UploadResponse) error {
 	return login.Send(session.CommandWithID(u.meetingID, u.ID,
-		meeting.Submit{Item: u.Item, Submission: secretariat.SubmissionID(u.ID), Hash: response.Hash, Name: response.Name}))
+		meeting.Submit{
+			Item:       u.Item,
+			Submission: secretariat.SubmissionID(u.ID),
+			Hash:       response.Hash,
+			Name:       response.Name,
+		}))
 }
 
 // ItemSubmissionsRow is the submission status of one item, for secretaries.
@@ -98,8 +103,16 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 			continue
 		}
 		asked, _ := s.Person(d.SubmissionRequest.From)
-		row := ItemSubmissionsRow{Item: i.ID, Number: i.Number, Title: i.Title, Submitter: d.SubmissionRequest.From, DueDate: d.SubmissionRequest.Due, SubmitterName: asked.Name,
-			RemindedAt: d.SubmissionRequest.RemindedAt, SubmissionExpected: s.AwaitsSubmission(i.ID)}
+		row := ItemSubmissionsRow{
+			Item:               i.ID,
+			Number:             i.Number,
+			Title:              i.Title,
+			Submitter:          d.SubmissionRequest.From,
+			DueDate:            d.SubmissionRequest.Due,
+			SubmitterName:      asked.Name,
+			RemindedAt:         d.SubmissionRequest.RemindedAt,
+			SubmissionExpected: s.AwaitsSubmission(i.ID),
+		}
 		if agenda.HasUnsent(c.MeetingContext, func(r meeting.RemindSubmitter) bool { return r.Item == i.ID }) {
 			row.RemindedAt = time.Time{}
 		}
@@ -108,7 +121,13 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 			if p.State == secretariat.Submitted && s.AcceptsSubmissions(i.ID) {
 				by, _ := s.Person(p.By)
 				next := documentByFileName(s.Contents[i.ID], p.Name)
-				row.AwaitingReview = append(row.AwaitingReview, SubmissionRow{Submission: p, FileName: p.Name, SubmitterName: by.Name, ReplacedDocument: next.ID, ReplacedDocumentTitle: next.Title})
+				row.AwaitingReview = append(row.AwaitingReview, SubmissionRow{
+					Submission:            p,
+					FileName:              p.Name,
+					SubmitterName:         by.Name,
+					ReplacedDocument:      next.ID,
+					ReplacedDocumentTitle: next.Title,
+				})
 			}
 		}
 		if row.Submitter != "" || len(row.AwaitingReview) > 0 {
@@ -140,12 +159,23 @@ func documentByFileName(c meeting.Content, name string) meeting.Document {
 
 // AcceptSubmission adds a submitted file to the agenda item. If the item already has a document with the submitted
 // file's name, the file becomes a new version of that document. Otherwise it becomes a new document.
-func (svc *MeetingService) AcceptSubmission(meetingID string, item meeting.ItemID, submission secretariat.SubmissionID, title, kind string) error {
+func (svc *MeetingService) AcceptSubmission(
+	meetingID string,
+	item meeting.ItemID,
+	submission secretariat.SubmissionID,
+	title, kind string,
+) error {
 	s := svc.device.SessionView().Meetings[meetingID]
 	p, _ := s.Secretariat[item].Submissions.Find(submission)
 	doc := meeting.DocumentID(submission)
 	if next := documentByFileName(s.Contents[item], p.Name); next.ID != "" {
 		doc = next.ID
 	}
-	return svc.device.Submit(meetingID, meeting.AcceptSubmission{Item: item, Submission: submission, Document: doc, Title: title, Type: kind})
+	return svc.device.Submit(meetingID, meeting.AcceptSubmission{
+		Item:       item,
+		Submission: submission,
+		Document:   doc,
+		Title:      title,
+		Type:       kind,
+	})
 }

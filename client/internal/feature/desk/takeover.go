@@ -26,8 +26,13 @@ type MeetingToTakeOver struct {
 func (svc *MeetingService) TakeoverCandidates() (out []MeetingToTakeOver) {
 	v := svc.device.SessionView()
 	for _, m := range v.TakeoverCandidates {
-		row := MeetingToTakeOver{ID: m.ID, Title: m.Title, PhaseTranslationKey: agenda.MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts,
-			IsUnitDraft: m.IsUnitDraft}
+		row := MeetingToTakeOver{
+			ID:                  m.ID,
+			Title:               m.Title,
+			PhaseTranslationKey: agenda.MessageKeyByPhase[meeting.Phase(m.Phase)],
+			Starts:              m.Starts,
+			IsUnitDraft:         m.IsUnitDraft,
+		}
 		if m.Purpose == string(meeting.ForOpinions) {
 			row.IsConsultation = true
 			row.PhaseTranslationKey = "consultation.title"

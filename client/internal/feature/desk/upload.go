@@ -20,8 +20,10 @@ import (
 )
 
 // ConvertibleExtensions lists the file types that the server converts to PDF: office files, photos and scans.
-var ConvertibleExtensions = []string{".docx", ".doc", ".docm", ".rtf", ".odt", ".xlsx", ".xls", ".xlsm", ".ods", ".pptx", ".ppt", ".ppsx", ".odp",
-	".jpg", ".jpeg", ".png", ".tif", ".tiff", ".heic", ".heif"}
+var ConvertibleExtensions = []string{
+	".docx", ".doc", ".docm", ".rtf", ".odt", ".xlsx", ".xls", ".xlsm", ".ods", ".pptx", ".ppt", ".ppsx", ".odp",
+	".jpg", ".jpeg", ".png", ".tif", ".tiff", ".heic", ".heif",
+}
 
 // IsConvertible reports whether the server converts a file with this name to PDF.
 func IsConvertible(name string) bool {
@@ -80,7 +82,13 @@ func (svc *MeetingService) ReplaceFile(meetingID string, item meeting.ItemID, do
 	return svc.uploadDocument(uuid.NewString(), meetingID, item, doc, true, f)
 }
 
-func (svc *MeetingService) uploadDocument(uploadID, meetingID string, item meeting.ItemID, doc meeting.DocumentID, replaces bool, f File) string {
+func (svc *MeetingService) uploadDocument(
+	uploadID, meetingID string,
+	item meeting.ItemID,
+	doc meeting.DocumentID,
+	replaces bool,
+	f File,
+) string {
 	u := newUploadJob(uploadID, meetingID, item, f)
 	u.document = doc
 	u.isNewVersion = replaces
@@ -102,7 +110,11 @@ func (svc *MeetingService) UploadsFor(purpose string) []Upload {
 }
 
 func newUploadJob(uploadID, meetingID string, item meeting.ItemID, f File) *uploadJob {
-	return &uploadJob{Upload: Upload{ID: uploadID, Item: item, Name: f.Name, TotalBytes: f.Size, Stage: UploadWaiting}, meetingID: meetingID, file: f}
+	return &uploadJob{
+		Upload:    Upload{ID: uploadID, Item: item, Name: f.Name, TotalBytes: f.Size, Stage: UploadWaiting},
+		meetingID: meetingID,
+		file:      f,
+	}
 }
 
 func (svc *MeetingService) enqueue(u *uploadJob) {
@@ -139,7 +151,8 @@ func (svc *MeetingService) CancelUpload(uploadID string) {
 				u.cancel()
 			}
 			if login := svc.device.CurrentLogin(); login != nil && u.started {
-				svc.device.Go(func() { _ = login.Send(protocol.CancelUpload.At(u.ID).Call) }) // on failure the server deletes it within a day
+				// on failure the server deletes it within a day
+				svc.device.Go(func() { _ = login.Send(protocol.CancelUpload.At(u.ID).Call) })
 			}
 			break
 		}
@@ -194,7 +207,12 @@ func (svc *MeetingService) startNextUpload() {
 }
 
 func (svc *MeetingService) runUpload(ctx context.Context, login *device.Login, u *uploadJob) (protocol.UploadResponse, error) {
-	return login.Session.Server().Upload(ctx, session.UploadFile{ID: u.ID, Name: u.file.Name, Size: u.file.Size, Resume: u.started, Open: u.file.Open,
+	return login.Session.Server().Upload(ctx, session.UploadFile{
+		ID:     u.ID,
+		Name:   u.file.Name,
+		Size:   u.file.Size,
+		Resume: u.started,
+		Open:   u.file.Open,
 		OnProgress: func(n int64) {
 			svc.mu.Lock()
 			u.SentBytes = n
@@ -204,7 +222,8 @@ func (svc *MeetingService) runUpload(ctx context.Context, login *device.Login, u
 			}
 			svc.mu.Unlock()
 			svc.device.MarkChanged()
-		}})
+		},
+	})
 }
 
 // finishUpload handles an attempt's result: it attaches the document, schedules a retry, or marks the upload as
@@ -304,19 +323,36 @@ func (svc *MeetingService) attachUploadedFile(login *device.Login, u *uploadJob,
 		return registerSubmission(login, u, response)
 	}
 	if u.isNewVersion {
-		return svc.device.Submit(u.meetingID, meeting.ReplaceDocument{Item: u.Item, Document: u.document, Hash: response.Hash, Name: response.Name,
-			Pages: response.Pages, Bytes: response.Bytes})
+		return svc.device.Submit(u.meetingID, meeting.ReplaceDocument{
+			Item:     u.Item,
+			Document: u.document,
+			Hash:     response.Hash,
+			Name:     response.Name,
+			Pages:    response.Pages,
+			Bytes:    response.Bytes,
+		})
 	}
 	title, kind := u.file.titleAndKind(response)
-	return svc.device.Submit(u.meetingID, meeting.AttachDocument{Item: u.Item, Document: u.document, Title: title, Type: kind, Handling: u.file.Handling, Hash: response.Hash,
-		Name: response.Name, Pages: response.Pages, Bytes: response.Bytes})
+	return svc.device.Submit(u.meetingID, meeting.AttachDocument{
+		Item:     u.Item,
+		Document: u.document,
+		Title:    title,
+		Type:     kind,
+		Handling: u.file.Handling,
+		Hash:     response.Hash,
+		Name:     response.Name,
+		Pages:    response.Pages,
+		Bytes:    response.Bytes,
+	})
 }
 
 // titleAndKind prefers the letterhead to a title without diacritics, such as "to-trinh_v2", because official documents
 // print the title. A confidential document's subject must not become its title.
 func (f File) titleAndKind(uploaded protocol.UploadResponse) (title, kind string) {
 	title = cmp.Or(f.Title, titleFromFileName(uploaded.Name))
-	if uploaded.Title == "" || f.Handling != (meeting.Handling{}) || strings.ContainsFunc(title, func(r rune) bool { return r > unicode.MaxASCII }) {
+	if uploaded.Title == "" ||
+		f.Handling != (meeting.Handling{}) ||
+		strings.ContainsFunc(title, func(r rune) bool { return r > unicode.MaxASCII }) {
 		return title, f.Kind
 	}
 	const draft = "Dự thảo " // many drafts are marked only in their file names

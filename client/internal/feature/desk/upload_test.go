@@ -10,8 +10,11 @@ import (
 func TestLetterheadReplacesOnlyTitlesWithoutDiacritics(t *testing.T) {
 	uploaded := protocol.UploadResponse{Title: "Nghị quyết về dự toán", Kind: "Nghị quyết"}
 	for name, want := range map[string]string{
-		"nq_v2.pdf": "Nghị quyết về dự toán", "du-thao-nq.docx": "Dự thảo Nghị quyết về dự toán", "DT NQ.pdf": "Dự thảo Nghị quyết về dự toán",
-		"Dự toán 2027.pdf": "Dự toán 2027", "phu-luc-2.pdf": "phu-luc-2",
+		"nq_v2.pdf":        "Nghị quyết về dự toán",
+		"du-thao-nq.docx":  "Dự thảo Nghị quyết về dự toán",
+		"DT NQ.pdf":        "Dự thảo Nghị quyết về dự toán",
+		"Dự toán 2027.pdf": "Dự toán 2027",
+		"phu-luc-2.pdf":    "phu-luc-2",
 	} {
 		uploaded.Name = name
 		if got, _ := (File{}).titleAndKind(uploaded); got != want {

@@ -54,8 +54,12 @@ func ListZip(archive File) (files []File, err error) {
 			return nil, device.NewError("pdf_encrypted")
 		}
 		folder, base := path.Split(name)
-		files = append(files, File{Name: base, FolderInArchive: strings.Trim(folder, "/"), Size: int64(f.UncompressedSize64), //nolint:gosec // bounded above
-			Open: func() (io.ReadCloser, error) { return openZipEntry(archive, n) }})
+		files = append(files, File{
+			Name:            base,
+			FolderInArchive: strings.Trim(folder, "/"),
+			Size:            int64(f.UncompressedSize64), //nolint:gosec // bounded above
+			Open:            func() (io.ReadCloser, error) { return openZipEntry(archive, n) },
+		})
 	}
 	return files, nil
 }
@@ -63,7 +67,11 @@ func ListZip(archive File) (files []File, err error) {
 // isJunkFile reports whether an entry is a hidden, system or temporary file.
 func isJunkFile(name string) bool {
 	base := path.Base(name)
-	return strings.HasPrefix(name, "__MACOSX/") || strings.HasPrefix(base, ".") || strings.HasPrefix(base, "~$") || strings.EqualFold(base, "thumbs.db") || strings.EqualFold(base, "desktop.ini")
+	return strings.HasPrefix(name, "__MACOSX/") ||
+		strings.HasPrefix(base, ".") ||
+		strings.HasPrefix(base, "~$") ||
+		strings.EqualFold(base, "thumbs.db") ||
+		strings.EqualFold(base, "desktop.ini")
 }
 
 var errBadArchive = errors.New("archive is unreadable or has changed")

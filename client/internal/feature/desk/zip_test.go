@@ -35,12 +35,18 @@ func buildZipArchive(t *testing.T, modifyHeader func(*zip.FileHeader), names ...
 		t.Fatal(err)
 	}
 	data := out.Bytes()
-	return File{Name: "x.zip", Size: int64(len(data)), Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil }}
+	return File{
+		Name: "x.zip",
+		Size: int64(len(data)),
+		Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
+	}
 }
 
 func TestListZip(t *testing.T) {
 	const name = "3. Dự toán/Tờ trình về ngân sách Đắk Ước.docx"
-	home, err := charmap.Windows1258.NewEncoder().String(strings.NewReplacer("ự", "ư\u0323", "ờ", "ơ\u0300", "ề", "ê\u0300", "ắ", "ă\u0301", "ớ", "ơ\u0301", "ì", "i\u0300").Replace(name))
+	home, err := charmap.Windows1258.NewEncoder().String(
+		strings.NewReplacer("ự", "ư\u0323", "ờ", "ơ\u0300", "ề", "ê\u0300", "ắ", "ă\u0301", "ớ", "ơ\u0301", "ì", "i\u0300").Replace(name),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -82,7 +88,11 @@ func TestListZipRejectsBadArchives(t *testing.T) {
 	for want, from := range map[string]File{
 		"pdf_encrypted": buildZipArchive(t, func(h *zip.FileHeader) { h.Flags |= 1 }, "a.pdf"),
 		"pdf_too_large": buildZipArchive(t, nil, strings.Split(strings.Repeat("a/,", maxZipEntries)+"b/", ",")...),
-		"pdf_broken":    {Name: "x.zip", Size: 9, Open: func() (io.ReadCloser, error) { return io.NopCloser(io.LimitReader(body, total.Size-9)), nil }},
+		"pdf_broken": {
+			Name: "x.zip",
+			Size: 9,
+			Open: func() (io.ReadCloser, error) { return io.NopCloser(io.LimitReader(body, total.Size-9)), nil },
+		},
 	} {
 		if files, err := ListZip(from); device.ErrorCode(err) != want || len(files) > 0 {
 			t.Errorf("%q instead of %q: %d files", err, want, len(files))

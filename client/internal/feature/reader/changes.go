@@ -61,7 +61,10 @@ func (svc *Service) Changes(meetingID string, item meeting.ItemID, oldHash, newH
 }
 
 func (svc *Service) fetchChanges(login *device.Login, load *changesLoad) {
-	got, err := device.Fetch(login, protocol.GetChanges.At(load.ref.Meeting, string(load.ref.Item), load.ref.Hash).Query("from", load.oldHash))
+	got, err := device.Fetch(
+		login,
+		protocol.GetChanges.At(load.ref.Meeting, string(load.ref.Item), load.ref.Hash).Query("from", load.oldHash),
+	)
 	svc.update(func() {
 		if err == nil {
 			load.result = &got

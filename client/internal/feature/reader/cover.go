@@ -15,7 +15,10 @@ import (
 func (svc *Service) HasCover(meetingID string, item meeting.ItemID, hash string) bool {
 	view := svc.device.SessionView()
 	state := view.Meetings[meetingID]
-	return hasVersion(state, item, hash) && !handlingOf(state, item, hash).IsConfidential() && !view.Roster.ErasedFiles[hash] && !view.IsFileWithheld(hash)
+	return hasVersion(state, item, hash) &&
+		!handlingOf(state, item, hash).IsConfidential() &&
+		!view.Roster.ErasedFiles[hash] &&
+		!view.IsFileWithheld(hash)
 }
 
 // Cover returns a file's first page, at most 800 pixels wide. This does not count as opening the document. A large

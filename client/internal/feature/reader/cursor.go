@@ -48,7 +48,12 @@ func (c *Cursor) Open(at agenda.Position) error {
 // reading ahead. Its Position is zero if the user may not read the document.
 func (svc *Service) ViewAt(meetingID string, at agenda.Position) View {
 	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	out := View{Status: c.Status(), OtherSitting: c.OtherSitting(), Phase: c.State.Phase, LastAllowedPage: maxAllowedPage(c.View, meetingID, at)}
+	out := View{
+		Status:          c.Status(),
+		OtherSitting:    c.OtherSitting(),
+		Phase:           c.State.Phase,
+		LastAllowedPage: maxAllowedPage(c.View, meetingID, at),
+	}
 	out.ReadingAheadForbidden = out.LastAllowedPage > 0
 	if out.ReadingAheadForbidden {
 		at.Place.Page = min(at.Place.Page, out.LastAllowedPage)
@@ -75,8 +80,15 @@ func (f File) View(page int) View {
 		page = min(page, f.PageCount)
 	}
 	at := agenda.Position{Item: f.Item, Place: meeting.PageRef{Document: meeting.DocumentID(f.Hash), Version: 1, Page: page}}
-	return View{Position: at, Document: agenda.DocumentRow{Title: f.Title}, DocumentHash: f.Hash, Page: page, PageCount: f.PageCount,
-		HasPreviousPage: page > 1, HasNextPage: page < f.PageCount}
+	return View{
+		Position:        at,
+		Document:        agenda.DocumentRow{Title: f.Title},
+		DocumentHash:    f.Hash,
+		Page:            page,
+		PageCount:       f.PageCount,
+		HasPreviousPage: page > 1,
+		HasNextPage:     page < f.PageCount,
+	}
 }
 
 // FileView is like ViewAt for a file. The view is read-only unless the user takes part in the file's meeting, because

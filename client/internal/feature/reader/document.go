@@ -160,7 +160,9 @@ func handlingOf(s meeting.State, item meeting.ItemID, hash string) (rules meetin
 // submitted even before a secretary approves it.
 func isOwnSubmission(requests []protocol.SubmissionRequest, meetingID string, item meeting.ItemID, hash string) bool {
 	return slices.ContainsFunc(requests, func(x protocol.SubmissionRequest) bool {
-		return x.Meeting == meetingID && x.Item == string(item) && slices.ContainsFunc(x.Submissions, func(p protocol.Submission) bool { return p.Hash == hash })
+		return x.Meeting == meetingID &&
+			x.Item == string(item) &&
+			slices.ContainsFunc(x.Submissions, func(p protocol.Submission) bool { return p.Hash == hash })
 	})
 }
 

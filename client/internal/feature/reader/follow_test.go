@@ -31,7 +31,10 @@ func TestFollowStateInvariants(t *testing.T) {
 					m.MustExecute("tuong", meeting.GivePresenter{Item: m.State.Current, To: "tuong"})
 				}
 				pages := map[meeting.ItemID]int{"1": 9, "2": 5}[m.State.Current]
-				m.MustExecute("tuong", meeting.ShowPage{Item: m.State.Current, PageRef: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, pages).Draw(t, "page")}})
+				m.MustExecute("tuong", meeting.ShowPage{
+					Item:    m.State.Current,
+					PageRef: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, pages).Draw(t, "page")},
+				})
 				see()
 				if f.IsFollowing() && f.Position() != f.PresentedPosition() {
 					t.Fatalf("following, at %+v instead of %+v", f.Position(), f.PresentedPosition())
@@ -47,7 +50,10 @@ func TestFollowStateInvariants(t *testing.T) {
 			},
 			"open": func(t *rapid.T) {
 				item := rapid.SampledFrom([]meeting.ItemID{"1", "2", "none"}).Draw(t, "item")
-				f = f.OpenPosition(agenda.Position{Item: item, Place: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, 20).Draw(t, "page")}})
+				f = f.OpenPosition(agenda.Position{
+					Item:  item,
+					Place: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, 20).Draw(t, "page")},
+				})
 				see()
 			},
 			"return": func(t *rapid.T) {

@@ -75,7 +75,8 @@ func tileFromPageImage(img *image.RGBA, width, column, row int) (*image.RGBA, bo
 		return nil, false
 	}
 	scale := func(v int) int { return v * b.Dx() / width }
-	from := image.Rect(scale(r.Min.X), scale(r.Min.Y), max(scale(r.Max.X), scale(r.Min.X)+1), max(scale(r.Max.Y), scale(r.Min.Y)+1)).Add(b.Min)
+	from := image.Rect(scale(r.Min.X), scale(r.Min.Y), max(scale(r.Max.X), scale(r.Min.X)+1), max(scale(r.Max.Y), scale(r.Min.Y)+1)).
+		Add(b.Min)
 	out := image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
 	draw.ApproxBiLinear.Scale(out, out.Bounds(), img, from.Intersect(b), draw.Src, nil)
 	return out, true
@@ -90,7 +91,12 @@ func tileFromCoarserTile(img *image.RGBA, levels, column, row int, bounds image.
 	}
 	b := img.Bounds()
 	corner := image.Pt(column>>levels, row>>levels).Mul(protocol.TileSize)
-	from := image.Rect(bounds.Min.X>>levels, bounds.Min.Y>>levels, max(bounds.Max.X>>levels, bounds.Min.X>>levels+1), max(bounds.Max.Y>>levels, bounds.Min.Y>>levels+1))
+	from := image.Rect(
+		bounds.Min.X>>levels,
+		bounds.Min.Y>>levels,
+		max(bounds.Max.X>>levels, bounds.Min.X>>levels+1),
+		max(bounds.Max.Y>>levels, bounds.Min.Y>>levels+1),
+	)
 	from = from.Sub(corner).Add(b.Min).Intersect(b)
 	if from.Empty() {
 		return nil, false

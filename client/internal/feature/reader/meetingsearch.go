@@ -97,7 +97,11 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
-	svc.meetingSearch = &meetingSearch{query: q.WithNearMisses(), view: MeetingSearchView{Phrase: phrase, Filter: filter}, meetingStatesAtSearch: map[string]meeting.State{}}
+	svc.meetingSearch = &meetingSearch{
+		query:                 q.WithNearMisses(),
+		view:                  MeetingSearchView{Phrase: phrase, Filter: filter},
+		meetingStatesAtSearch: map[string]meeting.State{},
+	}
 	svc.fetchMeetingResults(svc.meetingSearch)
 	return nil
 }
@@ -323,8 +327,13 @@ func searchableFiles(m meeting.State, view session.View, meetingID string) (out 
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
 			if v := d.LatestVersion(); m.MaySeeItem(view.Me.ID, item) {
-				add(item, v.Hash, v.Pages, protocol.MeetingHit{Item: string(item), Number: m.ItemNumber(item), Title: d.Title,
-					Document: string(d.ID), Version: v.Number})
+				add(item, v.Hash, v.Pages, protocol.MeetingHit{
+					Item:     string(item),
+					Number:   m.ItemNumber(item),
+					Title:    d.Title,
+					Document: string(d.ID),
+					Version:  v.Number,
+				})
 			}
 		}
 	}

@@ -11,8 +11,12 @@ import (
 // pages. This applies even if the result list showed no hit from that item.
 func TestPageCountExcludesHiddenItems(t *testing.T) { // [H24a]
 	state := func(restricted bool) meeting.State {
-		return meeting.State{Phase: meeting.Published, People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}},
-			Agenda: []meeting.ItemID{"i1", "i2"}, Items: map[meeting.ItemID]meeting.AgendaItem{"i1": {}, "i2": {Restricted: restricted}}}
+		return meeting.State{
+			Phase:  meeting.Published,
+			People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}},
+			Agenda: []meeting.ItemID{"i1", "i2"},
+			Items:  map[meeting.ItemID]meeting.AgendaItem{"i1": {}, "i2": {Restricted: restricted}},
+		}
 	}
 	page := func(n int) protocol.MeetingHit {
 		return protocol.MeetingHit{In: protocol.HitInPage, Item: "i1", Page: n}

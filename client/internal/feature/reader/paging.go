@@ -69,7 +69,10 @@ func (svc *Service) goToPage(meetingID string, v View, page int) error {
 // the document is missing or hidden.
 func (svc *Service) OpenDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error {
 	s := svc.device.SessionView().Meetings[meetingID]
-	to := agenda.ResolvePosition(s, agenda.Position{Item: item, Place: meeting.PageRef{Document: doc, Version: version, Page: max(page, 1)}})
+	to := agenda.ResolvePosition(s, agenda.Position{
+		Item:  item,
+		Place: meeting.PageRef{Document: doc, Version: version, Page: max(page, 1)},
+	})
 	if to.IsZero() {
 		return device.NewError(meeting.NotFound)
 	}
@@ -126,7 +129,11 @@ func (svc *Service) PresentLatestVersion(meetingID string) error {
 func (svc *Service) ShareViewport(meetingID string, top, height float64) {
 	v := svc.place(meetingID)
 	if login := svc.device.CurrentLogin(); login != nil && v.CanTurnPageForAll && top == top && height == height {
-		login.Session.SendViewport(meetingID, v.Position.Item, session.Viewport{Page: v.Position.Place, Top: min(max(top, 0), 1), Height: min(max(height, 0), 1)})
+		login.Session.SendViewport(meetingID, v.Position.Item, session.Viewport{
+			Page:   v.Position.Place,
+			Top:    min(max(top, 0), 1),
+			Height: min(max(height, 0), 1),
+		})
 	}
 }
 

@@ -246,7 +246,11 @@ func (svc *Service) ToggleBookmark(meetingID string, pos agenda.Position) (err e
 
 // SetBookmark adds or removes a bookmark.
 func (svc *Service) SetBookmark(meetingID string, pos agenda.Position, bookmarked bool) error {
-	return svc.device.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: bookmarked})
+	return svc.device.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{
+		Item:    pos.Item,
+		PageRef: pos.Place,
+		On:      bookmarked,
+	})
 }
 
 // bookmarksByPage groups a document's bookmarks, including those set in earlier versions. The map key is the bookmark's
@@ -277,7 +281,12 @@ func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 			add := func(place meeting.PageRef, old bool) {
 				place.Document = d.ID
 				if pos := (agenda.Position{Item: item, Place: place}); agenda.ResolvePosition(m, pos) == pos {
-					out = append(out, Bookmark{Position: pos, ItemNumber: m.ItemNumber(item), Title: d.Title, OnOldVersion: old})
+					out = append(out, Bookmark{
+						Position:     pos,
+						ItemNumber:   m.ItemNumber(item),
+						Title:        d.Title,
+						OnOldVersion: old,
+					})
 				}
 			}
 			for _, page := range slices.Sorted(maps.Keys(marks)) {

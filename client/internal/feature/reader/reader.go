@@ -11,8 +11,13 @@ import (
 
 // placeView returns the part of the View that a page turn needs. Its cost does not depend on the size of the meeting.
 func (c meetingContext) placeView(f PresenterFollowState) View {
-	out := View{Position: f.Position(), IsFollowingPresenter: f.IsFollowing(), IsAwayFromPresentedPage: f.IsAwayFromPresentedPage(),
-		Presenting: c.CurrentPresentation(), LastAllowedPage: maxAllowedPage(c.View, c.ID, f.Position())}
+	out := View{
+		Position:                f.Position(),
+		IsFollowingPresenter:    f.IsFollowing(),
+		IsAwayFromPresentedPage: f.IsAwayFromPresentedPage(),
+		Presenting:              c.CurrentPresentation(),
+		LastAllowedPage:         maxAllowedPage(c.View, c.ID, f.Position()),
+	}
 	if !out.Position.IsZero() {
 		c.fillDocument(&out)
 		out.CanTurnPageForAll = out.Presenting.UserIsPresenter && out.IsFollowingPresenter
@@ -39,8 +44,11 @@ func readerView(v session.View, meetingID string, f PresenterFollowState, device
 	if s.Phase == meeting.Open && s.Current != "" && s.Items[pos.Item].State == meeting.Done && f.PresentedPosition().IsZero() {
 		out.ItemMovedOnTo = s.ItemNumber(s.Current)
 	}
-	out.IsInPresentedDocument = pos.Item == f.PresentedPosition().Item && pos.Place.Document == f.PresentedPosition().Place.Document && pos.Place.Version == f.PresentedPosition().Place.Version
-	out.CanPresentCurrentPage = pos.Item == c.State.Current && c.WouldCommandChangeState(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
+	out.IsInPresentedDocument = pos.Item == f.PresentedPosition().Item &&
+		pos.Place.Document == f.PresentedPosition().Place.Document &&
+		pos.Place.Version == f.PresentedPosition().Place.Version
+	out.CanPresentCurrentPage = pos.Item == c.State.Current &&
+		c.WouldCommandChangeState(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(pos.Item))]; ok && out.IsFollowingPresenter && part.Page == pos.Place {
 		out.Viewport = &part
 	}
@@ -62,7 +70,9 @@ func (c meetingContext) fillPresenterActions(out *View) {
 }
 
 func (c meetingContext) hasFollowerCounts() bool {
-	return c.State.Current != "" && !c.IsCurrentItemHidden() && (c.ControlsPresentation(c.State.Contents[c.State.Current]) || c.State.MayChair(c.Me))
+	return c.State.Current != "" &&
+		!c.IsCurrentItemHidden() &&
+		(c.ControlsPresentation(c.State.Contents[c.State.Current]) || c.State.MayChair(c.Me))
 }
 
 // fillDocument describes the document at out.Position.

@@ -22,13 +22,23 @@ func TestReaderViewCountsPresenterRequests(t *testing.T) {
 	if readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime).CanRequestPresenterRole {
 		t.Error("the chair is offered to ask for what they can take")
 	}
-	if !readerView(m.OfflineView("ngan", meeting.RequestPresenter{Item: "1"}), "m", PresenterFollowState{}, agendatest.CommandTime).IsPresenterRequestUnsent {
+	if !readerView(
+		m.OfflineView("ngan", meeting.RequestPresenter{Item: "1"}),
+		"m",
+		PresenterFollowState{},
+		agendatest.CommandTime,
+	).IsPresenterRequestUnsent {
 		t.Error("a queued request looks sent")
 	}
 	if r := readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime); r.Waiting.PresenterRequests != 1 {
 		t.Error("the chair's reader does not show the request")
 	}
-	if r := readerView(m.View("ngan"), "m", PresenterFollowState{}, agendatest.CommandTime); r.Waiting.PresenterRequests != 0 || !r.CanWithdrawPresenterRequest {
+	if r := readerView(
+		m.View("ngan"),
+		"m",
+		PresenterFollowState{},
+		agendatest.CommandTime,
+	); r.Waiting.PresenterRequests != 0 || !r.CanWithdrawPresenterRequest {
 		t.Error("the requester is shown the request as if they could answer it")
 	}
 }

@@ -168,7 +168,9 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 			group.ItemNumber = m.ItemNumber(h.Position.Item)
 			group.Document = d.ID
 			group.Title = d.Title
-		} else if at := slices.IndexFunc(issued, func(o meeting.OfficialVersion) bool { return o.SearchableFile().Hash == h.Hash }); at >= 0 {
+		} else if at := slices.IndexFunc(issued, func(o meeting.OfficialVersion) bool {
+			return o.SearchableFile().Hash == h.Hash
+		}); at >= 0 {
 			h.Official = issued[at].Ref
 			group.Title = m.OfficialTitleWithSubject(issued[at])
 		} else {
@@ -244,13 +246,30 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 		svc.updateSearch(ctx, meetingID, search, func() {
 			search.view.Own = append(search.view.Own, found.Own...)
 			for _, h := range found.Hits {
-				search.addHit(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
-					Hash: h.Hash, TextBefore: h.Before, MatchedText: h.Match, TextAfter: h.After, LineRectangles: h.Boxes, IsNearMiss: h.Near, IsMachineRead: h.Recognized})
+				search.addHit(SearchHit{
+					Position: agenda.Position{
+						Item:  meeting.ItemID(h.Item),
+						Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page},
+					},
+					Hash:           h.Hash,
+					TextBefore:     h.Before,
+					MatchedText:    h.Match,
+					TextAfter:      h.After,
+					LineRectangles: h.Boxes,
+					IsNearMiss:     h.Near,
+					IsMachineRead:  h.Recognized,
+				})
 			}
 			for _, u := range found.Unsearched {
 				search.view.UnindexedPageCount += u.Unread
 				if u.Scanned > 0 || u.Confidential {
-					search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), AllPagesAreScans: u.Scan(), ScannedPageCount: u.Scanned, IsConfidential: u.Confidential})
+					search.unsearchable = append(search.unsearchable, UnsearchableDocument{
+						Item:             meeting.ItemID(u.Item),
+						Document:         meeting.DocumentID(u.Document),
+						AllPagesAreScans: u.Scan(),
+						ScannedPageCount: u.Scanned,
+						IsConfidential:   u.Confidential,
+					})
 				}
 			}
 			search.view.HasMore = search.view.HasMore || found.Next > 0 && total >= MaxSearchHits
@@ -295,7 +314,11 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 				pos := agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
 				if d.Handling.IsConfidential() {
 					svc.updateSearch(ctx, meetingID, search, func() {
-						search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: item, Document: d.ID, IsConfidential: true})
+						search.unsearchable = append(search.unsearchable, UnsearchableDocument{
+							Item:           item,
+							Document:       d.ID,
+							IsConfidential: true,
+						})
 					})
 				} else if !svc.searchCachedDocument(ctx, s, meetingID, search, pos, v) {
 					return
@@ -315,7 +338,14 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 }
 
 // searchCachedDocument searches one cached document version. It returns false if the search should stop.
-func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session, meetingID string, search *documentSearch, pos agenda.Position, v meeting.Version) bool {
+func (svc *Service) searchCachedDocument(
+	ctx context.Context,
+	s *session.Session,
+	meetingID string,
+	search *documentSearch,
+	pos agenda.Position,
+	v meeting.Version,
+) bool {
 	ref := session.DocumentRef{Meeting: meetingID, Item: pos.Item, Hash: v.Hash}
 	var hits []SearchHit
 	missing, scanned := 0, 0
@@ -334,7 +364,16 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 		}
 		pos.Place.Page = page
 		for _, p := range places {
-			h := SearchHit{Position: pos, Hash: v.Hash, TextBefore: p.Before, MatchedText: p.Match, TextAfter: p.After, LineRectangles: p.Boxes, IsNearMiss: p.Near, IsMachineRead: p.Recognized}
+			h := SearchHit{
+				Position:       pos,
+				Hash:           v.Hash,
+				TextBefore:     p.Before,
+				MatchedText:    p.Match,
+				TextAfter:      p.After,
+				LineRectangles: p.Boxes,
+				IsNearMiss:     p.Near,
+				IsMachineRead:  p.Recognized,
+			}
 			if !p.Near {
 				hits = append(hits, h)
 			} else if len(search.cachedNearMisses) <= MaxSearchHits {
@@ -349,7 +388,12 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 		}
 		search.view.UncachedPageCount += missing
 		if scanned > 0 {
-			search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: pos.Item, Document: pos.Place.Document, AllPagesAreScans: scanned == v.Pages, ScannedPageCount: scanned})
+			search.unsearchable = append(search.unsearchable, UnsearchableDocument{
+				Item:             pos.Item,
+				Document:         pos.Place.Document,
+				AllPagesAreScans: scanned == v.Pages,
+				ScannedPageCount: scanned,
+			})
 		}
 		full = search.view.HasMore
 	})
@@ -361,7 +405,12 @@ func (svc *Service) searchOwnCachedTexts(ctx context.Context, meetingID string, 
 	view := svc.device.SessionView()
 	scope := search.view.Scope
 	m := view.Meetings[meetingID]
-	author := index.Author{Person: view.Me.ID, Notes: view.Notes[meetingID].TypedNotes(), Item: scope.Item, Hash: scope.Hash}
+	author := index.Author{
+		Person: view.Me.ID,
+		Notes:  view.Notes[meetingID].TypedNotes(),
+		Item:   scope.Item,
+		Hash:   scope.Hash,
+	}
 	own := index.New(m).FindOwn(m, author, search.query, protocol.MaxHits)
 	svc.updateSearch(ctx, meetingID, search, func() { search.view.Own = own })
 }

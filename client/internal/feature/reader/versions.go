@@ -32,7 +32,12 @@ func (svc *Service) Versions(meetingID string, item meeting.ItemID, doc meeting.
 // PageMapping matches the pages of two document versions. For each page of oldVersion, it returns the number of the
 // page in newVersion that shares most of that page's words, or 0 if there is no such page. The known result is false
 // while the mapping is still being downloaded.
-func (svc *Service) PageMapping(meetingID string, item meeting.ItemID, doc meeting.DocumentID, oldVersion, newVersion int) (pages []int, known bool) {
+func (svc *Service) PageMapping(
+	meetingID string,
+	item meeting.ItemID,
+	doc meeting.DocumentID,
+	oldVersion, newVersion int,
+) (pages []int, known bool) {
 	m, known := svc.agenda.AnchorMap(meetingID, meeting.LayerID{Item: item, Document: doc}, oldVersion, newVersion)
 	return m.Pages, known
 }

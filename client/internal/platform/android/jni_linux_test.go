@@ -35,7 +35,17 @@ func TestLocksOnOpenJDK(t *testing.T) {
 	library := filepath.Join(dir, "liblocks.so")
 	run("gcc", "-Wall", "-Werror", "-shared", "-fPIC", "-I"+include, "-I"+include+"/linux", "-o", library, "testdata/bridge.c")
 	run("javac", "-d", dir, "testdata/Context.java", "testdata/WifiManager.java", "testdata/PowerManager.java", "testdata/LockTest.java")
-	got := run("java", "-Xcheck:jni", "-XX:-UsePerfData", "-cp", dir, "LockTest", library, strconv.Itoa(int(multicastLock)), strconv.Itoa(int(screenLock)))
+	got := run(
+		"java",
+		"-Xcheck:jni",
+		"-XX:-UsePerfData",
+		"-cp",
+		dir,
+		"LockTest",
+		library,
+		strconv.Itoa(int(multicastLock)),
+		strconv.Itoa(int(screenLock)),
+	)
 	const want = `without Wi-Fi: 0
 multicast acquired
 wake lock 0x2000000a phonghop:sitting

@@ -4,7 +4,10 @@ import "testing"
 
 func TestScreenStaysOnOnlyWhenNeededInForeground(t *testing.T) {
 	held := 0
-	s := &Screen{acquire: func(lockKind) func() { held++; return func() { held-- } }}
+	s := &Screen{acquire: func(lockKind) func() {
+		held++
+		return func() { held-- }
+	}}
 	for i, step := range []struct {
 		set   func(bool)
 		value bool

@@ -43,13 +43,25 @@ func (BrowserFetch) Do(r *Request) (resp *Response, err error) {
 		stop()
 		return nil, preferContextErr(ctx, err)
 	}
-	resp = &Response{StatusCode: answer.Get("status").Int(), Header: responseHeader(answer), Request: r, ContentLength: -1,
-		Body: io.NopCloser(strings.NewReader(""))}
-	if n, err := strconv.ParseInt(resp.Header.Get("Content-Length"), 10, 64); err == nil && n >= 0 && resp.Header.Get("Content-Encoding") == "" {
+	resp = &Response{
+		StatusCode:    answer.Get("status").Int(),
+		Header:        responseHeader(answer),
+		Request:       r,
+		ContentLength: -1,
+		Body:          io.NopCloser(strings.NewReader("")),
+	}
+	if n, err := strconv.ParseInt(resp.Header.Get("Content-Length"), 10, 64); err == nil &&
+		n >= 0 &&
+		resp.Header.Get("Content-Encoding") == "" {
 		resp.ContentLength = n
 	}
 	if stream := answer.Get("body"); stream.Truthy() {
-		resp.Body = &streamBody{ctx: ctx, abortController: abort, stopAbortOnCancel: stop, reader: stream.Call("getReader")}
+		resp.Body = &streamBody{
+			ctx:               ctx,
+			abortController:   abort,
+			stopAbortOnCancel: stop,
+			reader:            stream.Call("getReader"),
+		}
 	} else {
 		stop()
 	}

@@ -80,7 +80,10 @@ end run`
 // osascriptArguments passes the texts as arguments, so that they cannot change the script. macOS itself remembers the folder.
 func (d Dialog) osascriptArguments() []string {
 	command := map[Kind]string{
-		OpenOne: "choose file", OpenMany: "choose file multiple selections allowed true", Save: "choose file name default name proposedName", Folder: "choose folder",
+		OpenOne:  "choose file",
+		OpenMany: "choose file multiple selections allowed true",
+		Save:     "choose file name default name proposedName",
+		Folder:   "choose folder",
 	}[d.Kind]
 	return []string{"-e", fmt.Sprintf(chooserScript, command), "end-of-options", d.Title, d.Name}
 }

@@ -89,8 +89,14 @@ func (d Dialog) show() ([]string, error) {
 
 func (d Dialog) chooseFiles(buffer []uint16) ([]string, error) {
 	copy(buffer[:len(buffer)-1], utf16.Encode([]rune(d.Name)))
-	request := openFileName{owner: d.Parent, file: &buffer[0], maxFile: selectionLength, initialDir: wide(filepath.FromSlash(d.Folder)), title: wide(d.Title),
-		flags: ofnExplorer | ofnHideReadOnly | ofnNoChangeDir | ofnPathMustExist}
+	request := openFileName{
+		owner:      d.Parent,
+		file:       &buffer[0],
+		maxFile:    selectionLength,
+		initialDir: wide(filepath.FromSlash(d.Folder)),
+		title:      wide(d.Title),
+		flags:      ofnExplorer | ofnHideReadOnly | ofnNoChangeDir | ofnPathMustExist,
+	}
 	request.size = uint32(unsafe.Sizeof(request))
 	if len(d.Extensions) > 0 {
 		request.filter = wide(d.FilterName + "\x00*" + strings.Join(d.Extensions, ";*") + "\x00")
@@ -127,7 +133,12 @@ func (d Dialog) chooseFiles(buffer []uint16) ([]string, error) {
 }
 
 func (d Dialog) chooseFolder(buffer []uint16) ([]string, error) {
-	request := browseInfo{owner: d.Parent, displayName: &buffer[0], title: wide(d.Title), flags: bifReturnOnlyFSDirs | bifNewDialogStyle}
+	request := browseInfo{
+		owner:       d.Parent,
+		displayName: &buffer[0],
+		title:       wide(d.Title),
+		flags:       bifReturnOnlyFSDirs | bifNewDialogStyle,
+	}
 	item, _, _ := shell32.NewProc("SHBrowseForFolderW").Call(uintptr(unsafe.Pointer(&request)))
 	if item == 0 {
 		return nil, nil

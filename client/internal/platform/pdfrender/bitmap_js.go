@@ -54,7 +54,11 @@ func (b *bitmap) Upload() {
 	rgba := gl.Get("RGBA")
 	b.texture = gl.Call("createTexture")
 	gl.Call("bindTexture", target, b.texture)
-	for _, p := range [][2]string{{"TEXTURE_MIN_FILTER", "LINEAR"}, {"TEXTURE_WRAP_S", "CLAMP_TO_EDGE"}, {"TEXTURE_WRAP_T", "CLAMP_TO_EDGE"}} {
+	for _, p := range [][2]string{
+		{"TEXTURE_MIN_FILTER", "LINEAR"},
+		{"TEXTURE_WRAP_S", "CLAMP_TO_EDGE"},
+		{"TEXTURE_WRAP_T", "CLAMP_TO_EDGE"},
+	} {
 		gl.Call("texParameteri", target, gl.Get(p[0]), gl.Get(p[1]))
 	}
 	gl.Call("texImage2D", target, 0, rgba, b.size.X, b.size.Y, 0, rgba, gl.Get("UNSIGNED_BYTE"), b.array)

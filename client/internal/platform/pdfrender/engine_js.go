@@ -135,7 +135,11 @@ func (e *workerEngine) Render(ctx context.Context, doc Document, r Request) (Bit
 		"x": r.Region.Min.X, "y": r.Region.Min.Y, "width": r.Region.Dx(), "height": r.Region.Dy()}
 	if r.Colors != (ColorMap{}) {
 		channels := func(c color.NRGBA) []any { return []any{c.R, c.G, c.B} }
-		message["colors"] = map[string]any{"invert": r.Colors.InvertLightness, "black": channels(r.Colors.Black), "white": channels(r.Colors.White)}
+		message["colors"] = map[string]any{
+			"invert": r.Colors.InvertLightness,
+			"black":  channels(r.Colors.Black),
+			"white":  channels(r.Colors.White),
+		}
 	}
 	reply, err := e.callWithFonts(ctx, doc, message, renderFontWait)
 	if err != nil {

@@ -371,7 +371,11 @@ func (b *Browser) clearHover() {
 	quiet := len(b.activeContacts) == 0
 	b.mu.Unlock()
 	if quiet {
-		b.target.Call("dispatchEvent", js.Global().Get("MouseEvent").New("mousemove", map[string]any{"bubbles": true, "clientX": -1, "clientY": -1}))
+		b.target.Call("dispatchEvent", js.Global().Get("MouseEvent").New("mousemove", map[string]any{
+			"bubbles": true,
+			"clientX": -1,
+			"clientY": -1,
+		}))
 	}
 }
 
@@ -407,9 +411,12 @@ func coalescedEvents(event js.Value) []Event {
 
 func toEvent(event js.Value, phase EventPhase) Event {
 	e := Event{
-		ID: event.Get("pointerId").Int(), Phase: phase, Pressure: DefaultPressure,
-		X: float32(event.Get("clientX").Float()), Y: float32(event.Get("clientY").Float()),
-		Time: time.Duration(event.Get("timeStamp").Float() * float64(time.Millisecond)),
+		ID:       event.Get("pointerId").Int(),
+		Phase:    phase,
+		Pressure: DefaultPressure,
+		X:        float32(event.Get("clientX").Float()),
+		Y:        float32(event.Get("clientY").Float()),
+		Time:     time.Duration(event.Get("timeStamp").Float() * float64(time.Millisecond)),
 	}
 	switch event.Get("pointerType").String() {
 	case "touch":

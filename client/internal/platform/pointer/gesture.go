@@ -185,7 +185,12 @@ func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 	}
 	gestures := r.flushPendingTap()
 	if r.mode == panning {
-		gestures = append(gestures, Gesture{Kind: PanEnd, PointerKind: r.touches[0].kind, X: r.touches[0].x, Y: r.touches[0].y})
+		gestures = append(gestures, Gesture{
+			Kind:        PanEnd,
+			PointerKind: r.touches[0].kind,
+			X:           r.touches[0].x,
+			Y:           r.touches[0].y,
+		})
 	}
 	r.mode = pinching
 	r.midpoint, r.fingerDistance = r.fingerMidpointAndDistance(e.Time)
@@ -233,7 +238,15 @@ func (r *GestureRecognizer) handleMove(e Event) []Gesture {
 		return []Gesture{r.pan(*t, dx, dy, e.Time)}
 	case pinching:
 		middle, spread := r.fingerMidpointAndDistance(e.Time)
-		g := Gesture{Kind: Pinch, PointerKind: t.kind, X: middle.x, Y: middle.y, DX: middle.x - r.midpoint.x, DY: middle.y - r.midpoint.y, Scale: spread / r.fingerDistance}
+		g := Gesture{
+			Kind:        Pinch,
+			PointerKind: t.kind,
+			X:           middle.x,
+			Y:           middle.y,
+			DX:          middle.x - r.midpoint.x,
+			DY:          middle.y - r.midpoint.y,
+			Scale:       spread / r.fingerDistance,
+		}
 		r.midpoint = middle
 		r.fingerDistance = spread
 		return []Gesture{g}

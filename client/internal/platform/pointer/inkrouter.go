@@ -56,7 +56,8 @@ func (r *InkRouter) StartsStroke(e Event) bool {
 	case e.Kind == KindPen:
 		return writer == nil || writer.first.Kind != KindPen
 	}
-	isFree := writer == nil || writer.first.Kind == KindFinger && e.Time-writer.first.Time > strokeCancelWindow && writer.reach <= maxRestingReach
+	isFree := writer == nil ||
+		writer.first.Kind == KindFinger && e.Time-writer.first.Time > strokeCancelWindow && writer.reach <= maxRestingReach
 	return r.FingerWrites && isFree && r.find(rolePage) == nil && !r.isPalm(e)
 }
 

@@ -49,7 +49,15 @@ func parseEvent(t *testing.T, line string) Event {
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
-	return Event{ID: id, Kind: kindByName[kind], Phase: phaseByName[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond}
+	return Event{
+		ID:       id,
+		Kind:     kindByName[kind],
+		Phase:    phaseByName[phase],
+		X:        x,
+		Y:        y,
+		Pressure: DefaultPressure,
+		Time:     time.Duration(ms) * time.Millisecond,
+	}
 }
 
 func describeRoutedEvents(inkEvents, pageEvents []Event) string {
@@ -105,8 +113,14 @@ func TestInkRouterInvariants(t *testing.T) {
 			now += time.Duration(rapid.IntRange(0, 300).Draw(t, "ms")) * time.Millisecond
 			seen := !w.FingerWrites
 			kind := Kind(rapid.IntRange(0, 2).Draw(t, "kind"))
-			e := Event{ID: int(kind)*10 + rapid.IntRange(0, 3).Draw(t, "id"), Kind: kind, Phase: EventPhase(rapid.IntRange(0, 4).Draw(t, "phase")),
-				X: float32(rapid.IntRange(0, 500).Draw(t, "x")), Y: float32(rapid.IntRange(0, 500).Draw(t, "y")), Time: now}
+			e := Event{
+				ID:    int(kind)*10 + rapid.IntRange(0, 3).Draw(t, "id"),
+				Kind:  kind,
+				Phase: EventPhase(rapid.IntRange(0, 4).Draw(t, "phase")),
+				X:     float32(rapid.IntRange(0, 500).Draw(t, "x")),
+				Y:     float32(rapid.IntRange(0, 500).Draw(t, "y")),
+				Time:  now,
+			}
 			if kind == KindFinger {
 				e.ContactSize = float32(rapid.IntRange(0, 100).Draw(t, "size"))
 			}

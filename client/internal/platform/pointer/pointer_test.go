@@ -65,7 +65,15 @@ func feedLine(t *testing.T, r *GestureRecognizer, line string) []Gesture {
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
-	return r.ProcessEvent(Event{ID: id, Kind: kindByName[kind], Phase: phaseByName[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond})
+	return r.ProcessEvent(Event{
+		ID:       id,
+		Kind:     kindByName[kind],
+		Phase:    phaseByName[phase],
+		X:        x,
+		Y:        y,
+		Pressure: DefaultPressure,
+		Time:     time.Duration(ms) * time.Millisecond,
+	})
 }
 
 func describeGesture(g Gesture) string {
@@ -81,7 +89,8 @@ func describeGesture(g Gesture) string {
 	case Pan:
 		return fmt.Sprintf("pan %g %g", g.DX, g.DY)
 	case PanEnd:
-		return fmt.Sprintf("pan-end %.0f %.0f %s", g.VX, g.VY, map[Direction]string{NoSwipe: "-", Left: "left", Right: "right"}[g.SwipeDirection])
+		return fmt.Sprintf("pan-end %.0f %.0f %s",
+			g.VX, g.VY, map[Direction]string{NoSwipe: "-", Left: "left", Right: "right"}[g.SwipeDirection])
 	case PinchStart:
 		return fmt.Sprintf("pinch-start %g %g", g.X, g.Y)
 	case Pinch:
@@ -134,8 +143,12 @@ func TestRecognizerInvariants(t *testing.T) {
 				continue
 			}
 			check(r.ProcessEvent(Event{
-				ID: rapid.IntRange(0, 3).Draw(t, "id"), Kind: Kind(rapid.IntRange(0, 2).Draw(t, "kind")), Phase: EventPhase(rapid.IntRange(0, 4).Draw(t, "phase")),
-				X: rapid.Float32Range(0, 300).Draw(t, "x"), Y: rapid.Float32Range(0, 300).Draw(t, "y"), Time: now,
+				ID:    rapid.IntRange(0, 3).Draw(t, "id"),
+				Kind:  Kind(rapid.IntRange(0, 2).Draw(t, "kind")),
+				Phase: EventPhase(rapid.IntRange(0, 4).Draw(t, "phase")),
+				X:     rapid.Float32Range(0, 300).Draw(t, "x"),
+				Y:     rapid.Float32Range(0, 300).Draw(t, "y"),
+				Time:  now,
 			}))
 		}
 		for id := range 4 {
@@ -157,7 +170,13 @@ func TestMouse(t *testing.T) {
 	m := &MouseEventConverter{}
 	var got []string
 	for _, list := range [][]Event{
-		m.Motion(1, 1, 0), m.Press(2, 2, 1), m.Press(3, 3, 2), m.Motion(4, 4, 3), m.ReleaseAtLastPosition(4), m.Release(5, 5, 5), m.Motion(6, 6, 6),
+		m.Motion(1, 1, 0),
+		m.Press(2, 2, 1),
+		m.Press(3, 3, 2),
+		m.Motion(4, 4, 3),
+		m.ReleaseAtLastPosition(4),
+		m.Release(5, 5, 5),
+		m.Motion(6, 6, 6),
 	} {
 		for _, e := range list {
 			got = append(got, fmt.Sprintf("%d:%g", e.Phase, e.X))

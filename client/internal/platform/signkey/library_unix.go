@@ -17,7 +17,10 @@ const firstFunctionOffset = unsafe.Sizeof(uintptr(0))
 // driverPatterns returns where token drivers are usually installed: SafeNet, Bit4id, Feitian and OpenSC.
 func driverPatterns() (patterns []string) {
 	for _, name := range []string{"libeTPkcs11", "libIDPrimePKCS11", "libbit4?pki", "libcastle*", "opensc-pkcs11"} {
-		for _, dir := range []string{"/usr/lib", "/usr/lib64", "/usr/lib/*-linux-gnu", "/usr/lib/bit4id", "/usr/local/lib", "/Library/bit4id/pkcs11", "/Library/OpenSC/lib"} {
+		for _, dir := range []string{
+			"/usr/lib", "/usr/lib64", "/usr/lib/*-linux-gnu", "/usr/lib/bit4id", "/usr/local/lib",
+			"/Library/bit4id/pkcs11", "/Library/OpenSC/lib",
+		} {
 			patterns = append(patterns, dir+"/"+name+".so", dir+"/"+name+".dylib")
 		}
 	}

@@ -21,7 +21,10 @@ func driverPatterns() []string {
 		return patterns
 	}
 	// SafeNet, Bit4id, Feitian, and the builds that Vietnamese certificate authorities distribute.
-	for _, name := range []string{"eTPKCS11.dll", "IDPrimePKCS11*.dll", "bit4?pki.dll", "*csp11*.dll", "vnptca_p11*.dll", "viettel-ca*.dll", "fptca*.dll", "BkavCA*.dll"} {
+	for _, name := range []string{
+		"eTPKCS11.dll", "IDPrimePKCS11*.dll", "bit4?pki.dll", "*csp11*.dll", "vnptca_p11*.dll", "viettel-ca*.dll",
+		"fptca*.dll", "BkavCA*.dll",
+	} {
 		patterns = append(patterns, filepath.Join(system, name))
 	}
 	return patterns

@@ -20,7 +20,10 @@ func checkKey(t *testing.T, key Key, id signtest.Identity) {
 	if !reflect.DeepEqual(key.Chain(), id.Chain()) {
 		t.Errorf("the chain has %d certificates, want the signer's and the issuer's", len(key.Chain()))
 	}
-	algorithm := map[x509.PublicKeyAlgorithm]x509.SignatureAlgorithm{x509.RSA: x509.SHA256WithRSA, x509.ECDSA: x509.ECDSAWithSHA256}[id.Certificate.PublicKeyAlgorithm]
+	algorithm := map[x509.PublicKeyAlgorithm]x509.SignatureAlgorithm{
+		x509.RSA:   x509.SHA256WithRSA,
+		x509.ECDSA: x509.ECDSAWithSHA256,
+	}[id.Certificate.PublicKeyAlgorithm]
 	for _, message := range []string{"number and date", "seal"} { // one PIN for several signatures
 		digest := sha256.Sum256([]byte(message))
 		signature, err := key.Sign(digest[:])

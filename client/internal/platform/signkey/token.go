@@ -41,9 +41,16 @@ func ListTokenCertificates() (out []TokenCertificate) {
 		for _, slot := range d.slots() {
 			_, stored := d.readToken(slot)
 			for _, c := range stored {
-				seen := slices.ContainsFunc(out, func(o TokenCertificate) bool { return o.Fingerprint == c.fingerprint() }) // through another driver
+				// through another driver
+				seen := slices.ContainsFunc(out, func(o TokenCertificate) bool { return o.Fingerprint == c.fingerprint() })
 				if !seen && c.isForSigning() {
-					out = append(out, TokenCertificate{Library: library, Fingerprint: c.fingerprint(), Subject: c.Subject.CommonName, Issuer: c.Issuer.CommonName, NotAfter: c.NotAfter})
+					out = append(out, TokenCertificate{
+						Library:     library,
+						Fingerprint: c.fingerprint(),
+						Subject:     c.Subject.CommonName,
+						Issuer:      c.Issuer.CommonName,
+						NotAfter:    c.NotAfter,
+					})
 				}
 			}
 		}
@@ -174,7 +181,12 @@ func (k *tokenKey) signWith(mechanism ulong, data []byte) ([]byte, error) {
 		return nil, errors.New("signkey: the digest is too short")
 	}
 	needsPINEachTime := slices.Equal(k.read(k.object, ckaAlwaysAuthenticate), []byte{1})
-	if err := k.call(cSignInit, k.handle, pin(k.driver, &k.attribute(mechanism, nil)[0]), uintptr(k.object)); err != nil { //nolint:unconvert // ulong is uint32 on Windows
+	if err := k.call(
+		cSignInit,
+		k.handle,
+		pin(k.driver, &k.attribute(mechanism, nil)[0]),
+		uintptr(k.object),
+	); err != nil { //nolint:unconvert // ulong is uint32 on Windows
 		return nil, err
 	}
 	if needsPINEachTime {

@@ -10,7 +10,10 @@ import (
 func fakeWebSocket(t *testing.T, script string) {
 	old := js.Global().Get("WebSocket")
 	t.Cleanup(func() { js.Global().Set("WebSocket", old) })
-	js.Global().Set("WebSocket", js.Global().Get("Function").New("url", `const s = this; s.url = url; s.close = () => {}; setTimeout(() => {`+script+`})`))
+	js.Global().Set(
+		"WebSocket",
+		js.Global().Get("Function").New("url", `const s = this; s.url = url; s.close = () => {}; setTimeout(() => {`+script+`})`),
+	)
 }
 
 func TestBrowserExchange(t *testing.T) {
@@ -18,7 +21,10 @@ func TestBrowserExchange(t *testing.T) {
 	for name, c := range map[string]struct{ script, want string }{
 		"signed": {`s.send = text => s.onmessage({type: "message", data: JSON.stringify({
 			Status: s.url == "wss://127.0.0.1:8987/SignIssued" ? 0 : 1, FileServer: JSON.parse(text).DocNumber})});` + opened, ""},
-		"refused":                {`s.send = () => s.onmessage({type: "message", data: '{"Status":14,"Message":"no token"}'});` + opened, (&Error{"no token"}).Error()},
+		"refused": {
+			`s.send = () => s.onmessage({type: "message", data: '{"Status":14,"Message":"no token"}'});` + opened,
+			(&Error{"no token"}).Error(),
+		},
 		"closed without a reply": {`s.send = () => s.onclose({type: "close"});` + opened, (&Error{}).Error()},
 		"not running":            {`s.onclose({type: "close"})`, ErrNotRunning.Error()},
 	} {

@@ -18,7 +18,10 @@ const handshakeTimeout = 10 * time.Second
 
 // exchange sends one message and returns the reply.
 func (c Client) exchange(ctx context.Context, url string, request []byte) ([]byte, error) {
-	dialer := websocket.Dialer{HandshakeTimeout: handshakeTimeout, TLSClientConfig: &tls.Config{RootCAs: c.RootCAs, MinVersion: tls.VersionTLS12}}
+	dialer := websocket.Dialer{
+		HandshakeTimeout: handshakeTimeout,
+		TLSClientConfig:  &tls.Config{RootCAs: c.RootCAs, MinVersion: tls.VersionTLS12},
+	}
 	conn, response, err := dialer.DialContext(ctx, url, nil)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrNotRunning, err)

@@ -97,7 +97,12 @@ func parseAddress(address string) (console, meetingID string, at protocol.Meetin
 	}
 	version, _ := strconv.Atoi(values["version"]) // 0 if it is absent
 	page, _ := strconv.Atoi(values["page"])
-	return values["console"], values["meeting"], protocol.MeetingHit{Item: values["item"], Document: values["document"], Version: max(version, 0), Page: max(page, 1)}
+	return values["console"], values["meeting"], protocol.MeetingHit{
+		Item:     values["item"],
+		Document: values["document"],
+		Version:  max(version, 0),
+		Page:     max(page, 1),
+	}
 }
 
 // parsePlace returns the place of an address, and the ID of the task, poll or meeting to open there. meetingID is that of

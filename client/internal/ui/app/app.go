@@ -89,7 +89,12 @@ type App struct {
 
 // New builds the user interface in a window and shows the first screen. Call Shell.Close to release it.
 func New(services Services, window fyne.Window, options shell.Options) *App {
-	a := &App{Shell: shell.New(services.Shell, window, options), device: services.Device, agenda: services.Meetings, reader: services.Documents}
+	a := &App{
+		Shell:  shell.New(services.Shell, window, options),
+		device: services.Device,
+		agenda: services.Meetings,
+		reader: services.Documents,
+	}
 	a.isResuming = options.Tab != nil
 	a.Covers = cover.NewCache(services.Covers, window.Canvas())
 	a.connectScreenCallbacks(services)
@@ -115,34 +120,86 @@ func (a *App) connectScreenCallbacks(services Services) {
 	s := a.Shell
 	a.SignIn = signinscreen.Area{Shell: s, Services: services.SignIn, SettingsButton: a.Settings.SettingsButton}
 	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings, OpenBindings: a.Signing.OpenBindings}
-	a.Home = homescreen.Area{Shell: s, Services: services.Home, OpenFile: a.Reader.OpenFile,
-		OpenAgenda: a.openMeetingOrShelf, OpenSearchHit: a.openSearchHit, OpenAllSearchHits: a.openAllSearchHits,
-		OpenDocument: a.openDocumentOrItem, OpenInvitationReply: a.Agenda.OpenInvitationReply, OpenOfficial: a.Official.OpenFromList,
-		OpenConsultation: a.Consultations.Open, OpenTask: a.Tasks.OpenTask, TaskCard: a.Tasks.TaskCard, NewCover: a.Covers.New}
-	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
-		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
-		OpenRecusals:   a.Attendance.OpenRecusals,
-		OpenAttendance: a.Attendance.Open, OpenQuestions: a.SpeakingScreens.OpenQuestions,
-		OfficialSection: a.Official.MeetingSection, Covers: a.Covers, ConclusionCard: a.Minutes.ConclusionCard,
-		OpenServiceCalls: a.Requests.Open, ServiceCallSection: a.Requests.PendingCallsSection,
-		NewNotesSection: a.Notes.NewSection, SpeakingNoteSection: a.Notes.SpeakingNoteSection,
-		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls,
-		DebateSection: a.SpeakingScreens.DebateSection, PeopleSection: a.SpeakingScreens.PeopleSection}
+	a.Home = homescreen.Area{
+		Shell:               s,
+		Services:            services.Home,
+		OpenFile:            a.Reader.OpenFile,
+		OpenAgenda:          a.openMeetingOrShelf,
+		OpenSearchHit:       a.openSearchHit,
+		OpenAllSearchHits:   a.openAllSearchHits,
+		OpenDocument:        a.openDocumentOrItem,
+		OpenInvitationReply: a.Agenda.OpenInvitationReply,
+		OpenOfficial:        a.Official.OpenFromList,
+		OpenConsultation:    a.Consultations.Open,
+		OpenTask:            a.Tasks.OpenTask,
+		TaskCard:            a.Tasks.TaskCard,
+		NewCover:            a.Covers.New,
+	}
+	a.Agenda = agendascreen.Area{
+		Shell:               s,
+		Services:            services.Agenda,
+		OpenDocument:        a.Reader.OpenDocument,
+		OpenPresentedPage:   a.Reader.OpenPresentedPage,
+		OpenSearch:          a.Reader.OpenSearch,
+		OpenRecusals:        a.Attendance.OpenRecusals,
+		OpenAttendance:      a.Attendance.Open,
+		OpenQuestions:       a.SpeakingScreens.OpenQuestions,
+		OfficialSection:     a.Official.MeetingSection,
+		Covers:              a.Covers,
+		ConclusionCard:      a.Minutes.ConclusionCard,
+		OpenServiceCalls:    a.Requests.Open,
+		ServiceCallSection:  a.Requests.PendingCallsSection,
+		NewNotesSection:     a.Notes.NewSection,
+		SpeakingNoteSection: a.Notes.SpeakingNoteSection,
+		AnnouncementBanner:  a.Requests.AnnouncementBanner,
+		NewFloorControls:    a.SpeakingScreens.NewFloorControls,
+		DebateSection:       a.SpeakingScreens.DebateSection,
+		PeopleSection:       a.SpeakingScreens.PeopleSection,
+	}
 	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance, ServiceCallSection: a.Requests.PendingCallsSection}
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens, OpenItem: a.Agenda.OpenItem}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, TaskSection: a.Tasks.ConclusionSection}
-	a.Official = officialscreen.Area{Shell: s, Services: services.Official, OpenConclusion: a.Minutes.OpenConclusion, AddToLibrary: a.addToLibrary,
-		OpenReader: a.Reader.OpenWith, EmbedReader: a.Reader.Embed, OpenTab: a.openDocumentsTab, HasTab: a.hasDocumentsTab,
-		PreparesPoll: a.Consultations.IsSecretaryOf,
-		LacksTasks:   a.Tasks.LacksTasks, HasOutdatedTasks: a.Tasks.HasOutdatedTasks, UnsavedConclusions: a.Minutes.UnsavedConclusions}
-	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader, OpenItem: a.openItemOrFolder,
-		OpenVersionComparison: a.VersionComparison.Open, OpenSideBySide: a.VersionComparison.OpenSideBySide,
-		OpenServiceCalls: a.Requests.Open, OpenOfficial: a.Official.OpenOfficial, OpenHelp: a.OpenHelp,
-		OpenNotes: a.Notes.Open, EditSpeakingNote: a.Notes.EditSpeakingNote,
-		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.SpeakingScreens.NewFloorControls}
-	a.Library = libraryscreen.Area{Shell: s, Services: services.Library, OpenDocument: a.Reader.OpenDocument, OpenSearch: a.Reader.OpenSearch}
-	a.Notes = notescreen.Area{Shell: s, Services: services.Notes, ShowInReader: a.showInReader, OpenReader: a.Reader.OpenWith}
+	a.Official = officialscreen.Area{
+		Shell:              s,
+		Services:           services.Official,
+		OpenConclusion:     a.Minutes.OpenConclusion,
+		AddToLibrary:       a.addToLibrary,
+		OpenReader:         a.Reader.OpenWith,
+		EmbedReader:        a.Reader.Embed,
+		OpenTab:            a.openDocumentsTab,
+		HasTab:             a.hasDocumentsTab,
+		PreparesPoll:       a.Consultations.IsSecretaryOf,
+		LacksTasks:         a.Tasks.LacksTasks,
+		HasOutdatedTasks:   a.Tasks.HasOutdatedTasks,
+		UnsavedConclusions: a.Minutes.UnsavedConclusions,
+	}
+	a.Reader = readerscreen.Area{
+		Shell:                 s,
+		Services:              services.Reader,
+		OpenItem:              a.openItemOrFolder,
+		OpenVersionComparison: a.VersionComparison.Open,
+		OpenSideBySide:        a.VersionComparison.OpenSideBySide,
+		OpenServiceCalls:      a.Requests.Open,
+		OpenOfficial:          a.Official.OpenOfficial,
+		OpenHelp:              a.OpenHelp,
+		OpenNotes:             a.Notes.Open,
+		EditSpeakingNote:      a.Notes.EditSpeakingNote,
+		AnnouncementBanner:    a.Requests.AnnouncementBanner,
+		NewFloorControls:      a.SpeakingScreens.NewFloorControls,
+	}
+	a.Library = libraryscreen.Area{
+		Shell:        s,
+		Services:     services.Library,
+		OpenDocument: a.Reader.OpenDocument,
+		OpenSearch:   a.Reader.OpenSearch,
+	}
+	a.Notes = notescreen.Area{
+		Shell:        s,
+		Services:     services.Notes,
+		ShowInReader: a.showInReader,
+		OpenReader:   a.Reader.OpenWith,
+	}
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison, EmbedReader: a.Reader.Embed}
 	a.Exports = exportscreen.Area{Shell: s, Services: services.Exports}
 	if s.Options.SaveStream != nil {
@@ -154,7 +211,12 @@ func (a *App) connectScreenCallbacks(services Services) {
 	if a.Signing.CanSign() {
 		a.Official.OpenSignDialog = a.openSignDialog
 	}
-	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenTaskOrigin: a.openTaskOrigin, OpenFile: a.Reader.OpenFile}
+	a.Tasks = taskscreen.Area{
+		Shell:          s,
+		Services:       services.Tasks,
+		OpenTaskOrigin: a.openTaskOrigin,
+		OpenFile:       a.Reader.OpenFile,
+	}
 }
 
 // FirstView implements shell.Router.

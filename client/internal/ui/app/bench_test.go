@@ -25,16 +25,35 @@ func fakeWithHugeData() *screentest.Fake {
 	f.MeetingView.Items = nil
 	for i := range 200 {
 		id := meeting.ItemID(fmt.Sprint("i", i))
-		row := agenda.ItemRow{ID: id, Number: fmt.Sprint(i + 1), Title: string([]rune(strings.Repeat("Tờ trình dự thảo Nghị quyết ", 18))[:meeting.MaxTitle]),
-			Unit: "Sở Tài chính", State: meeting.Waiting, StateTranslationKey: "agenda.planned", CanReadDocuments: true}
+		row := agenda.ItemRow{
+			ID:                  id,
+			Number:              fmt.Sprint(i + 1),
+			Title:               string([]rune(strings.Repeat("Tờ trình dự thảo Nghị quyết ", 18))[:meeting.MaxTitle]),
+			Unit:                "Sở Tài chính",
+			State:               meeting.Waiting,
+			StateTranslationKey: "agenda.planned",
+			CanReadDocuments:    true,
+		}
 		for d := range 5 {
-			row.Documents = append(row.Documents, agenda.DocumentRow{ID: meeting.DocumentID(fmt.Sprint("d", i, d)), Title: fmt.Sprint("Phụ lục ", d), Kind: "Phụ lục", PageCount: 10})
+			row.Documents = append(row.Documents, agenda.DocumentRow{
+				ID:        meeting.DocumentID(fmt.Sprint("d", i, d)),
+				Title:     fmt.Sprint("Phụ lục ", d),
+				Kind:      "Phụ lục",
+				PageCount: 10,
+			})
 		}
 		f.MeetingView.Items = append(f.MeetingView.Items, row)
 	}
 	for i := range 300 {
-		f.MeetingsView.Past = append(f.MeetingsView.Past, agenda.MeetingRow{ID: fmt.Sprint("p", i), Title: fmt.Sprint("Phiên họp thường kỳ số ", i), Kind: "Phiên họp", Place: "Phòng họp A",
-			Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: time.Date(2026, 1, 1+i, 8, 0, 0, 0, time.Local)})
+		f.MeetingsView.Past = append(f.MeetingsView.Past, agenda.MeetingRow{
+			ID:       fmt.Sprint("p", i),
+			Title:    fmt.Sprint("Phiên họp thường kỳ số ", i),
+			Kind:     "Phiên họp",
+			Place:    "Phòng họp A",
+			Phase:    meeting.Closed,
+			PhaseKey: "meetings.closed",
+			Starts:   time.Date(2026, 1, 1+i, 8, 0, 0, 0, time.Local),
+		})
 	}
 	return f
 }
@@ -63,8 +82,14 @@ func BenchmarkScreensWithHugeData(b *testing.B) {
 			b.ReportMetric(middle/float64(noticeableDelay), "of-limit")
 		})
 	}
-	measure("my meetings", func(int) { s.Push(appUnderTest(s).Home.NewPage()); s.Pop() })
-	measure("agenda", func(int) { s.OpenAgenda("m"); s.Pop() })
+	measure("my meetings", func(int) {
+		s.Push(appUnderTest(s).Home.NewPage())
+		s.Pop()
+	})
+	measure("agenda", func(int) {
+		s.OpenAgenda("m")
+		s.Pop()
+	})
 	s.OpenAgenda("m")
 	measure("another's title", func(n int) {
 		f.MeetingView.Items = slices.Clone(f.MeetingView.Items)

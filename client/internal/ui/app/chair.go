@@ -13,8 +13,12 @@ func (a *App) connectChairConsole(services *chairscreen.Services) {
 	if services == nil {
 		return
 	}
-	links := chairscreen.Links{OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion, OpenDocument: a.Reader.OpenDocument,
-		OpenOfficialTab: a.Official.Open}
+	links := chairscreen.Links{
+		OpenAttendance:  a.Attendance.Open,
+		OpenConclusion:  a.Minutes.OpenConclusion,
+		OpenDocument:    a.Reader.OpenDocument,
+		OpenOfficialTab: a.Official.Open,
+	}
 	a.Reader.NewConsole = func(id string) readerscreen.Console { return chairscreen.New(a.Shell, *services, links, id) }
 }
 

@@ -60,14 +60,21 @@ func (s *liveSitting) waitFor(what string, condition func() bool) {
 }
 
 func (s *liveSitting) signIn(who meeting.PersonID) *controller.Controller {
-	c := controller.New(device.Options{CacheDir: s.TempDir(), DeviceName: "tablet", ClientVersion: "test",
-		FindRooms: func(discovery.RoomProbeFunc) device.RoomFinder { return nil }})
+	c := controller.New(device.Options{
+		CacheDir:      s.TempDir(),
+		DeviceName:    "tablet",
+		ClientVersion: "test",
+		FindRooms:     func(discovery.RoomProbeFunc) device.RoomFinder { return nil },
+	})
 	s.Cleanup(c.Device.Close)
 	s.must(c.Device.JoinRoomAtAddress(s.room.URL))
 	s.waitFor("the room", func() bool { return c.Device.Stage() == device.StageSignIn })
 	c.Device.ConfirmKeyCode()
 	c.Device.SignInAs(who, servertest.PIN, false)
-	s.waitFor("the meetings", func() bool { v := c.Agenda.Meetings(); return v.Loaded && v.Status.ConnState == session.ConnLive })
+	s.waitFor("the meetings", func() bool {
+		v := c.Agenda.Meetings()
+		return v.Loaded && v.Status.ConnState == session.ConnLive
+	})
 	return c
 }
 
@@ -79,11 +86,16 @@ func startSitting(t *testing.T, members int) *liveSitting {
 	item, err := c.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport, PlannedMinutes: 20}, "")
 	s.must(err)
 	pdf := servertest.PDF("Báo cáo", 2)
-	c.MeetingAdmin.AttachFile(id, item, desk.File{Name: "a.pdf", Size: int64(len(pdf)),
-		Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(pdf)), nil }})
+	c.MeetingAdmin.AttachFile(id, item, desk.File{
+		Name: "a.pdf",
+		Size: int64(len(pdf)),
+		Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(pdf)), nil },
+	})
 	s.waitFor("the document", func() bool { return len(c.Device.SessionView().Meetings[id].Contents[item].Documents) == 1 })
 	for _, cmd := range []meeting.Command{
-		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true},
+		},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: members > 1}},
 		meeting.Publish{}, meeting.AllowActing{Person: servertest.Secretary, On: true}, meeting.OpenSitting{},
 		meeting.RecordPresence{People: []meeting.PersonID{servertest.Chair, servertest.Delegate}, As: attendance.Present},
@@ -92,7 +104,11 @@ func startSitting(t *testing.T, members int) *liveSitting {
 	} {
 		s.must(c.Device.Submit(id, cmd))
 	}
-	s.must(c.Votes.PrepareVote(id, item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive}))
+	s.must(c.Votes.PrepareVote(id, item, "v1", votes.VoteForm{
+		Question: "Thông qua?",
+		Template: meeting.TemplateResolution,
+		Mode:     poll.NamesShownLive,
+	}))
 	s.waitFor("the server", func() bool { return c.Agenda.Meeting(id).Status.PendingCommands == 0 })
 	s.secretary = c
 	s.id = id

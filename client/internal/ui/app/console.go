@@ -18,10 +18,20 @@ import (
 func (a *App) connectConsoleCallbacks() {
 	consoles := a.Shell.Options.Consoles
 	window := a.Shell.Window
-	links := shell.NavigationCallbacks{Stack: a.Shell.Host.Stack, Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole,
-		OpenFile: a.Reader.OpenFile, OpenMeeting: a.openMeetingOrShelf, Update: a.Shell.Update, OpenPlace: a.Shell.OpenPlace,
-		OpenOfficial:   func(id string, ref meeting.OfficialRef) { a.Official.OpenOfficial(id, ref, 0) },
-		OpenNewMeeting: func(id string, err error) { a.Agenda.Open(id); a.Shell.ShowCommandResult(err) }}
+	links := shell.NavigationCallbacks{
+		Stack:        a.Shell.Host.Stack,
+		Leave:        a.Shell.Pop,
+		OpenDocument: a.openDocumentFromConsole,
+		OpenFile:     a.Reader.OpenFile,
+		OpenMeeting:  a.openMeetingOrShelf,
+		Update:       a.Shell.Update,
+		OpenPlace:    a.Shell.OpenPlace,
+		OpenOfficial: func(id string, ref meeting.OfficialRef) { a.Official.OpenOfficial(id, ref, 0) },
+		OpenNewMeeting: func(id string, err error) {
+			a.Agenda.Open(id)
+			a.Shell.ShowCommandResult(err)
+		},
+	}
 	a.connectDesk(links)
 	if consoles.Statistics != nil {
 		links.Header = a.Shell.Header

@@ -10,7 +10,9 @@ import (
 // connectDeskTabs gives the meeting's page the secretary's tabs that other areas implement.
 func (a *App) connectDeskTabs() {
 	a.Agenda.NewDeskTab = map[agendascreen.Tab]func(meetingID string, show func()) pane.Tab{
-		agendascreen.TabProceedings: func(id string, _ func()) pane.Tab { return a.Minutes.NewTab(id, a.Attendance.NewCompactRollCall(id)) },
+		agendascreen.TabProceedings: func(id string, _ func()) pane.Tab {
+			return a.Minutes.NewTab(id, a.Attendance.NewCompactRollCall(id))
+		},
 		agendascreen.TabDocuments: func(id string, show func()) pane.Tab {
 			return a.Official.NewTab(id, show, func() bool {
 				page := a.meetingPage(id)

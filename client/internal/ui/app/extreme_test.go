@@ -26,7 +26,10 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 		{"names", at(device.StageSignIn), o, size, nil},
 		{"pin", at(device.StageSignIn), o, size, func(s *screentest.Harness) { s.Tap(screentest.LongName) }},
 		{"meetings", screentest.FakeWithExtremeData, o, size, nil},
-		{"agenda", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }},
+		{"agenda", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) {
+			s.Pop()
+			s.OpenAgenda("m")
+		}},
 		{"item", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { appUnderTest(s).Agenda.OpenItem("m", "i2") }},
 		{"reader", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { s.OpenReader("m") }},
 		{"search", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { appUnderTest(s).Reader.OpenSearchResults("m") }},
@@ -48,7 +51,11 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 		then func(*screentest.Harness)
 	}{
 		"rooms": {rooms, nil}, "names": {names, nil},
-		"other key": {func() *screentest.Fake { f := rooms(); f.RoomsView.Rooms[0].KeyMismatch = true; return f }, nil},
+		"other key": {func() *screentest.Fake {
+			f := rooms()
+			f.RoomsView.Rooms[0].KeyMismatch = true
+			return f
+		}, nil},
 		"refused": {func() *screentest.Fake {
 			f := rooms()
 			f.RoomsView.ErrorCode = session.CodeKeyChanged
@@ -66,9 +73,12 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 		"agenda":   {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenAgenda("m") }},
 		"item":     {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).Agenda.OpenItem("m", "i2") }},
 		"settings": {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenSettings() }},
-		"own PIN":  {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).OpenAccountMenu(); s.Tap(i18n.T("signin.change_pin")) }},
-		"search":   {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).Reader.OpenSearchResults("m") }},
-		"help":     {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).OpenHelp() }},
+		"own PIN": {screentest.SignedInFake, func(s *screentest.Harness) {
+			appUnderTest(s).OpenAccountMenu()
+			s.Tap(i18n.T("signin.change_pin"))
+		}},
+		"search": {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).Reader.OpenSearchResults("m") }},
+		"help":   {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).OpenHelp() }},
 	} {
 		screentest.AssertFitsSmallPhone(t, name, p.fake, p.then)
 	}

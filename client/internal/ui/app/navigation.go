@@ -100,7 +100,15 @@ func (a *App) hasDocumentsTab(meetingID string) bool {
 }
 
 func (a *App) openSignDialog(t officialdocs.Target, role official.SignerRole, title string, onPaper func()) {
-	a.Signing.Open(signing.Document{MeetingID: t.Meeting, Ref: t.Ref, SigningTarget: protocol.SigningTarget{Version: t.Version, Hash: t.Hash, Role: role}}, title, onPaper)
+	a.Signing.Open(
+		signing.Document{
+			MeetingID:     t.Meeting,
+			Ref:           t.Ref,
+			SigningTarget: protocol.SigningTarget{Version: t.Version, Hash: t.Hash, Role: role},
+		},
+		title,
+		onPaper,
+	)
 }
 
 // findItem returns an agenda item as the user sees it, or the zero value if there is none.

@@ -56,7 +56,9 @@ func TestSearchHitOpensPage(t *testing.T) {
 	}
 	f.CommandErr = nil
 	s.Update()
-	if _, ok := s.TopView().(*readerscreen.Page); !ok || !s.HasRecordedCommand("document i2 d1 1 6") || appUnderTest(s).pendingSearchHit != nil {
+	if _, ok := s.TopView().(*readerscreen.Page); !ok ||
+		!s.HasRecordedCommand("document i2 d1 1 6") ||
+		appUnderTest(s).pendingSearchHit != nil {
 		t.Fatalf("top view = %T, commands: %v", s.TopView(), f.RecordedCommands)
 	}
 	s.Pop()
@@ -89,7 +91,11 @@ func TestSearchHitOpensPage(t *testing.T) {
 }
 
 func TestEachSignInStageShowsItsScreen(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: screentest.SampleRooms(), SignInView: screentest.SampleSignIn()}
+	f := &screentest.Fake{
+		CurrentSignInStage: device.StageRoomList,
+		RoomsView:          screentest.SampleRooms(),
+		SignInView:         screentest.SampleSignIn(),
+	}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Hội trường Thống Nhất")
 	s.ExpectCommands("choose b")

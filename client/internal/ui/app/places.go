@@ -16,7 +16,12 @@ func (a *App) Places() []shell.Place {
 	places := []shell.Place{
 		{ID: shell.PlaceHome, Icon: icons.House, LabelKey: "place.home", Count: len(a.Home.Inbox(v))},
 		{ID: shell.PlaceMeetings, Icon: icons.Calendar, LabelKey: "meetings.title", Open: a.Home.OpenMeetings},
-		{ID: shell.PlaceOpinions, Icon: icons.MessageSquareText, LabelKey: "place.opinions", Open: a.Consultations.OpenRegister},
+		{
+			ID:       shell.PlaceOpinions,
+			Icon:     icons.MessageSquareText,
+			LabelKey: "place.opinions",
+			Open:     a.Consultations.OpenRegister,
+		},
 		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents", Open: a.Official.OpenRegister},
 		{ID: shell.PlaceTasks, Icon: icons.ListChecks, LabelKey: "place.tasks", Open: a.Tasks.Open},
 		{ID: shell.PlaceLibrary, Icon: icons.Library, LabelKey: "library.title", Open: a.openLibrary},
@@ -37,12 +42,21 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
 	})
 	if a.openStatistics != nil && hasFigures {
-		out = append(out, shell.Place{ID: shell.PlaceStatistics, Icon: icons.ChartColumn, LabelKey: "stats.title",
-			Open: func() { a.openStatistics(a.requestedSection) }})
+		out = append(out, shell.Place{
+			ID:       shell.PlaceStatistics,
+			Icon:     icons.ChartColumn,
+			LabelKey: "stats.title",
+			Open:     func() { a.openStatistics(a.requestedSection) },
+		})
 	}
 	if a.openAdministration != nil && (v.CanCreate || v.CanAdminister || v.AdministersUnit || v.Me.Has(roster.Auditor)) {
-		out = append(out, shell.Place{ID: shell.PlaceAdministration, Icon: icons.Settings, LabelKey: "admin.title", HasAlert: v.Maintenance.NeedsAdministrator(),
-			Open: func() { a.openAdministration(a.requestedSection) }})
+		out = append(out, shell.Place{
+			ID:       shell.PlaceAdministration,
+			Icon:     icons.Settings,
+			LabelKey: "admin.title",
+			HasAlert: v.Maintenance.NeedsAdministrator(),
+			Open:     func() { a.openAdministration(a.requestedSection) },
+		})
 	}
 	return out
 }

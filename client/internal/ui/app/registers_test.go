@@ -26,7 +26,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var placesWithRecords = []shell.PlaceID{shell.PlaceMeetings, shell.PlaceOpinions, shell.PlaceDocuments, shell.PlaceTasks, shell.PlaceLibrary}
+var placesWithRecords = []shell.PlaceID{
+	shell.PlaceMeetings,
+	shell.PlaceOpinions,
+	shell.PlaceDocuments,
+	shell.PlaceTasks,
+	shell.PlaceLibrary,
+}
 
 func fakeWithRecords(n int) *screentest.Fake {
 	f := fakeWithoutAutoOpen()
@@ -38,14 +44,42 @@ func fakeWithRecords(n int) *screentest.Fake {
 		id := fmt.Sprint("r", i)
 		title := fmt.Sprint("Về việc số ", i)
 		at := screentest.SampleMeetingTime.AddDate(0, 0, -i)
-		f.MeetingsView.Past = append(f.MeetingsView.Past, agenda.MeetingRow{ID: id, Title: title, Starts: at, Phase: meeting.Closed, PhaseKey: "meetings.closed"})
-		f.TaskBoard.AssignedToUser = append(f.TaskBoard.AssignedToUser, tasks.TaskRow{Overdue: i%3 == 0, Task: task.Task{ID: task.ID(id), Description: title,
-			Due: at.Format(time.DateOnly), Assignee: task.Party{Name: "Nguyễn Hữu Trạch", Unit: "Sở Tài chính"}, Assigner: task.Party{Name: "Đỗ Khắc Tường"}}})
-		f.Consultation.List = append(f.Consultation.List, protocol.MeetingSummary{ID: id, Title: title, Purpose: string(meeting.ForOpinions), Starts: at, Ends: at,
-			Consultation: protocol.ConsultationStatus{Stage: string(meeting.StageClosed), Asked: 19, Answered: 17, Questions: 2, Passed: 2}})
-		shelf.Documents = append(shelf.Documents, agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, PageCount: i + 1, UploadedAt: at})
-		f.Official.Entries = append(f.Official.Entries, officialdocs.InboxEntry{MeetingTitle: title, IsExternal: true, Row: officialdocs.Row{State: official.Issued,
-			Target: officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Type: official.Notice}}, Number: fmt.Sprint(n-i, "/TB-UBND"), Date: at}})
+		f.MeetingsView.Past = append(f.MeetingsView.Past, agenda.MeetingRow{
+			ID:       id,
+			Title:    title,
+			Starts:   at,
+			Phase:    meeting.Closed,
+			PhaseKey: "meetings.closed",
+		})
+		f.TaskBoard.AssignedToUser = append(f.TaskBoard.AssignedToUser, tasks.TaskRow{Overdue: i%3 == 0, Task: task.Task{
+			ID:          task.ID(id),
+			Description: title,
+			Due:         at.Format(time.DateOnly),
+			Assignee:    task.Party{Name: "Nguyễn Hữu Trạch", Unit: "Sở Tài chính"},
+			Assigner:    task.Party{Name: "Đỗ Khắc Tường"},
+		}})
+		f.Consultation.List = append(f.Consultation.List, protocol.MeetingSummary{
+			ID:           id,
+			Title:        title,
+			Purpose:      string(meeting.ForOpinions),
+			Starts:       at,
+			Ends:         at,
+			Consultation: protocol.ConsultationStatus{Stage: string(meeting.StageClosed), Asked: 19, Answered: 17, Questions: 2, Passed: 2},
+		})
+		shelf.Documents = append(shelf.Documents, agenda.DocumentRow{
+			ID:         meeting.DocumentID(id),
+			Title:      title,
+			PageCount:  i + 1,
+			UploadedAt: at,
+		})
+		f.Official.Entries = append(f.Official.Entries,
+			officialdocs.InboxEntry{MeetingTitle: title, IsExternal: true, Row: officialdocs.Row{
+				State:  official.Issued,
+				Target: officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Type: official.Notice}},
+				Number: fmt.Sprint(n-i, "/TB-UBND"),
+				Date:   at,
+			}},
+		)
 	}
 	return f
 }

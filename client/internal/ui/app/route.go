@@ -87,7 +87,13 @@ func (a *App) restoreRoute() {
 	var exists bool
 	isConnecting := a.agenda.Meeting(at.Meeting).Status.ConnState == session.ConnConnecting
 	if at.IsReadingIndependently {
-		exists = a.reader.OpenDocument(at.Meeting, at.Position.Item, at.Position.Place.Document, at.Position.Place.Version, at.Position.Place.Page) == nil
+		exists = a.reader.OpenDocument(
+			at.Meeting,
+			at.Position.Item,
+			at.Position.Place.Document,
+			at.Position.Place.Version,
+			at.Position.Place.Page,
+		) == nil
 	} else {
 		v := a.reader.View(at.Meeting)
 		exists = !v.Position.IsZero() || !isConnecting && agenda.IsSittingInProgress(v.Phase) // the reader waits for the next page

@@ -94,7 +94,11 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 			f.ReaderView.Position = agenda.Position{}
 			at.IsReadingIndependently = false
 		}, 2, false},
-		"the document is gone": {func(f *screentest.Fake, _ *shell.SavedScreenLocation) { f.CommandErr = device.NewError("not_found") }, 2, false},
+		"the document is gone": {
+			func(f *screentest.Fake, _ *shell.SavedScreenLocation) { f.CommandErr = device.NewError("not_found") },
+			2,
+			false,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := fakeWithoutAutoOpen()

@@ -16,7 +16,10 @@ import (
 
 func TestDelegateScreensNameEveryControl(t *testing.T) {
 	reader := func(keys string) func(*screentest.Harness) {
-		return func(s *screentest.Harness) { s.OpenReader("m"); s.TypeText(keys) }
+		return func(s *screentest.Harness) {
+			s.OpenReader("m")
+			s.TypeText(keys)
+		}
 	}
 	for name, open := range map[string]func(*screentest.Harness){
 		"meetings": func(*screentest.Harness) {}, "agenda": func(s *screentest.Harness) { s.OpenAgenda("m") },
@@ -34,7 +37,8 @@ func TestDelegateScreensNameEveryControl(t *testing.T) {
 				}
 				for n := range r.Tree.All() {
 					// A button with an unknown icon gets the icon's identifier, such as "chevron-up".
-					if n.Name == "" || n.Role == a11y.RoleButton && strings.Trim(n.Name, "abcdefghijklmnopqrstuvwxyz-2") == "" && n.Name != "2" {
+					if n.Name == "" ||
+						n.Role == a11y.RoleButton && strings.Trim(n.Name, "abcdefghijklmnopqrstuvwxyz-2") == "" && n.Name != "2" {
 						t.Errorf("a %s is named %q in %q", n.Role, n.Name, r.Lines())
 					}
 				}

@@ -15,7 +15,12 @@ import (
 // DocumentCard builds the card of a document, including its download progress.
 // If shouldBeOnDevice is set, the card also says that a download has not started.
 func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: JoinWithDots(d.Kind, i18n.N("agenda.pages", d.PageCount), readingProgressText(d)), ShowChevron: true}
+	data := widget.CardData{
+		Badge:       widget.Badge{Icon: icons.FileText},
+		Title:       d.Title,
+		Subtitle:    JoinWithDots(d.Kind, i18n.N("agenda.pages", d.PageCount), readingProgressText(d)),
+		ShowChevron: true,
+	}
 	data.Chips = ReadingStatusChips(d, false)
 	if d.PresentedPage > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
@@ -32,7 +37,12 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("erase.chip"), widget.ChipNeutral)}
 	case d.Progress.IsComplete():
 	case d.Progress.CachedPages > 0:
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.CachedPages), strconv.Itoa(d.Progress.TotalPages)), widget.ChipNeutral).WithIcon(icons.Download))
+		data.Chips = append(data.Chips,
+			widget.NewChip(
+				i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.CachedPages), strconv.Itoa(d.Progress.TotalPages)),
+				widget.ChipNeutral,
+			).WithIcon(icons.Download),
+		)
 	case shouldBeOnDevice && ConfidentialLabel(d) == "":
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.not_on_device"), widget.ChipNeutral).WithIcon(icons.Download))
 	}

@@ -23,6 +23,10 @@ func ErasureState(e protocol.Erasure) (string, widget.ChipKind) {
 
 // ConfirmNewUpload returns the question before an erased file may be uploaded again.
 func ConfirmNewUpload(name string) widget.Confirmation {
-	return widget.Confirmation{Title: i18n.T("erase.allow_ask", name), HelpText: i18n.T("erase.allow_help"),
-		YesLabel: i18n.T("erase.allow"), NoLabel: i18n.T("common.cancel")}
+	return widget.Confirmation{
+		Title:    i18n.T("erase.allow_ask", name),
+		HelpText: i18n.T("erase.allow_help"),
+		YesLabel: i18n.T("erase.allow"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
 }

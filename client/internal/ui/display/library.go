@@ -50,5 +50,10 @@ func ConfirmExposure(e library.Exposure, confirm func(widget.Confirmation, func(
 		}
 		help = i18n.N("library.widens_names", n, names)
 	}
-	confirm(widget.Confirmation{Title: i18n.T("library.widens"), HelpText: help, YesLabel: i18n.T("library.add_anyway"), NoLabel: i18n.T("common.cancel")}, copyFile)
+	confirm(widget.Confirmation{
+		Title:    i18n.T("library.widens"),
+		HelpText: help,
+		YesLabel: i18n.T("library.add_anyway"),
+		NoLabel:  i18n.T("common.cancel"),
+	}, copyFile)
 }

@@ -70,7 +70,12 @@ func DescribePageText(t protocol.PageText, width, height float32) (out []a11y.De
 
 // PageRectOf converts a box of a page's text, given as left, top, right and bottom in points.
 func PageRectOf(box [4]float64) pageview.PageRect {
-	return pageview.PageRect{X: float32(box[0]), Y: float32(box[1]), W: float32(box[2] - box[0]), H: float32(box[3] - box[1])}
+	return pageview.PageRect{
+		X: float32(box[0]),
+		Y: float32(box[1]),
+		W: float32(box[2] - box[0]),
+		H: float32(box[3] - box[1]),
+	}
 }
 
 // TruncateURL shortens a very long URL for display. Copying still uses the full URL.

@@ -14,8 +14,12 @@ import (
 )
 
 var clockTitleKeys = map[protocol.ClockProblem]string{
-	protocol.ClockUnverified: "clock.unverified", protocol.ClockDisputed: "clock.devices_differ", protocol.ClockBehind: "clock.behind",
-	protocol.ClockJumped: "clock.jumped", protocol.ClockDevicesDiffer: "clock.devices_differ", protocol.ClockSystemDiffers: "clock.system_differs",
+	protocol.ClockUnverified:    "clock.unverified",
+	protocol.ClockDisputed:      "clock.devices_differ",
+	protocol.ClockBehind:        "clock.behind",
+	protocol.ClockJumped:        "clock.jumped",
+	protocol.ClockDevicesDiffer: "clock.devices_differ",
+	protocol.ClockSystemDiffers: "clock.system_differs",
 }
 
 // ClockTitle names a problem of the room's clock.
@@ -51,9 +55,12 @@ func ClockButtons(a agenda.ClockAlert, confirm func(widget.Confirmation, func())
 				submit()
 				return
 			}
-			confirm(widget.Confirmation{Title: i18n.T("clock.ask", datefmt.TimeAndDate(clock.Now().Add(offset).Local())),
+			confirm(widget.Confirmation{
+				Title:    i18n.T("clock.ask", datefmt.TimeAndDate(clock.Now().Add(offset).Local())),
 				HelpText: ClockTimes(a, clock.Now()) + "\n" + i18n.T("clock.ask_help"),
-				YesLabel: i18n.T("clock.ask_yes"), NoLabel: i18n.T("common.cancel")}, submit)
+				YesLabel: i18n.T("clock.ask_yes"),
+				NoLabel:  i18n.T("common.cancel"),
+			}, submit)
 		})
 	}
 	out := []fyne.CanvasObject{answer("clock.confirm", a.Offset, func() time.Time { return time.Time{} })}

@@ -39,12 +39,18 @@ func UploadBanner(u desk.Upload) []fyne.CanvasObject {
 // upload's ID, and then update the shell.
 func UploadRow(s *shell.Shell, u desk.Upload, cancel, retry func(uploadID string)) fyne.CanvasObject {
 	row := widget.NewProgressRow(icons.FileText, u.Name)
-	row.OnCancel = func() { cancel(u.ID); s.Update() }
+	row.OnCancel = func() {
+		cancel(u.ID)
+		s.Update()
+	}
 	part := float32(completedUploadSteps(u)) / uploadProgressSteps
 	switch u.Stage {
 	case desk.UploadFailed:
 		if !strings.HasPrefix(u.ErrorCode, "pdf_") { // retrying cannot fix an invalid file
-			row.OnRetry = func() { retry(u.ID); s.Update() }
+			row.OnRetry = func() {
+				retry(u.ID)
+				s.Update()
+			}
 		}
 		row.Set(widget.Failed, part, i18n.Refusal(u.ErrorCode))
 	case desk.UploadDone:
@@ -57,5 +63,8 @@ func UploadRow(s *shell.Shell, u desk.Upload, cancel, retry func(uploadID string
 	if u.Stage != desk.UploadFailed && u.Stage != desk.UploadDone {
 		return row
 	}
-	return widget.Column(4, row, widget.NewWrappingRow(8, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, row.OnCancel).WithIcon(icons.X)))
+	return widget.Column(4, row, widget.NewWrappingRow(
+		8,
+		widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, row.OnCancel).WithIcon(icons.X),
+	))
 }

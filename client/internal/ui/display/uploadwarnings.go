@@ -64,8 +64,11 @@ func describeMissingText(m protocol.MissingText) string {
 }
 
 var omissionKeys = map[protocol.OmissionKind]string{
-	protocol.OmittedAnimations: "desk.omitted_animations", protocol.OmittedSlides: "desk.omitted_slides", protocol.OmittedSheets: "desk.omitted_sheets",
-	protocol.OmittedMedia: "desk.omitted_media_on", protocol.OmittedValues: "desk.omitted_values",
+	protocol.OmittedAnimations: "desk.omitted_animations",
+	protocol.OmittedSlides:     "desk.omitted_slides",
+	protocol.OmittedSheets:     "desk.omitted_sheets",
+	protocol.OmittedMedia:      "desk.omitted_media_on",
+	protocol.OmittedValues:     "desk.omitted_values",
 }
 
 func describeOmission(o protocol.Omission) string {

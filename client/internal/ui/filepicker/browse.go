@@ -95,7 +95,11 @@ func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 }
 
 func newFileTable() *table.Table {
-	return table.New(table.Column{Title: i18n.T("files.name"), Width: 200, Stretch: 1, Wraps: true}, table.Column{Width: 90}, table.Column{Width: 115})
+	return table.New(
+		table.Column{Title: i18n.T("files.name"), Width: 200, Stretch: 1, Wraps: true},
+		table.Column{Width: 90},
+		table.Column{Width: 115},
+	)
 }
 
 // openFolder reads a folder's contents in the background. Until the read finishes, the previous folder stays on screen
@@ -142,7 +146,10 @@ func (x *fileBrowserPage) build() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("files.failed"), "", nil))
 		fallthrough
 	default:
-		objects = append(objects, widget.NewText(displayPath(x.browser.Roots(), x.listing.Path, maxDisplayedFolders), widget.StyleStrong), widget.NewTightPanel(x.list))
+		objects = append(objects,
+			widget.NewText(displayPath(x.browser.Roots(), x.listing.Path, maxDisplayedFolders), widget.StyleStrong),
+			widget.NewTightPanel(x.list),
+		)
 		if len(x.listing.Files) == 0 && x.confirmButton == nil {
 			objects = append(objects, widget.NewText(i18n.T("files.none"), widget.StyleSecondary))
 		}
@@ -195,15 +202,29 @@ func displayPath(roots []Folder, path string, maxLevels int) string {
 func (x *fileBrowserPage) refresh() {
 	var rows []table.Row
 	if x.listing.ParentPath != "" {
-		rows = append(rows, table.Row{ID: "up", Cells: []table.Cell{{Text: i18n.T("files.up"), Icon: icons.ArrowUp, Color: theme.AccentColor}}})
+		rows = append(rows, table.Row{
+			ID:    "up",
+			Cells: []table.Cell{{Text: i18n.T("files.up"), Icon: icons.ArrowUp, Color: theme.AccentColor}},
+		})
 	}
 	for n, p := range x.listing.Folders {
-		rows = append(rows, table.Row{ID: "d" + strconv.Itoa(n), Cells: []table.Cell{{Text: p.Name, Icon: icons.FolderOpen, Color: theme.AccentColor}}})
+		rows = append(rows, table.Row{
+			ID:    "d" + strconv.Itoa(n),
+			Cells: []table.Cell{{Text: p.Name, Icon: icons.FolderOpen, Color: theme.AccentColor}},
+		})
 	}
 	for n, f := range x.listing.Files {
-		name := table.Cell{Text: f.File.Name, Icon: icons.FileText, Checkbox: x.multiSelect, Checked: x.selectedFileIndexes[n]}
-		rows = append(rows, table.Row{ID: "f" + strconv.Itoa(n), Highlighted: name.Checked,
-			Cells: []table.Cell{name, {Text: i18n.FormatFileSize(f.File.Size)}, {Text: datefmt.Date(f.ModifiedAt)}}})
+		name := table.Cell{
+			Text:     f.File.Name,
+			Icon:     icons.FileText,
+			Checkbox: x.multiSelect,
+			Checked:  x.selectedFileIndexes[n],
+		}
+		rows = append(rows, table.Row{
+			ID:          "f" + strconv.Itoa(n),
+			Highlighted: name.Checked,
+			Cells:       []table.Cell{name, {Text: i18n.FormatFileSize(f.File.Size)}, {Text: datefmt.Date(f.ModifiedAt)}},
+		})
 	}
 	x.list.SetRows(rows)
 	count := min(len(x.selectedFiles()), MaxFiles)

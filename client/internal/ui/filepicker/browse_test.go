@@ -18,5 +18,8 @@ func TestScreenshots(t *testing.T) {
 		b.UI.ShowFolder("/tai/lieu", map[int]bool{0: true, 2: true})
 	}
 	suite.TakeScreenshot(t, "browse", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, show)
-	suite.TakeScreenshot(t, "browse-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, show)
+	suite.TakeScreenshot(
+		t, "browse-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English,
+		desktest.LightTheme, show,
+	)
 }

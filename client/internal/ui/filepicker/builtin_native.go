@@ -33,7 +33,12 @@ func (d FileDialogs) showBuiltinDialog(request osfile.Dialog, onChosen func(path
 	}
 	cancel := func() { finish() }
 	popup.OnDismissed = cancel
-	page := &fileBrowserPage{browser: newDiskBrowser(request.Extensions), title: request.Title, multiSelect: request.Kind == osfile.OpenMany, onCancel: cancel}
+	page := &fileBrowserPage{
+		browser:     newDiskBrowser(request.Extensions),
+		title:       request.Title,
+		multiSelect: request.Kind == osfile.OpenMany,
+		onCancel:    cancel,
+	}
 	page.onChosen = func(files []FileEntry) {
 		var paths []string
 		for _, f := range files {
@@ -44,7 +49,11 @@ func (d FileDialogs) showBuiltinDialog(request osfile.Dialog, onChosen func(path
 	switch request.Kind {
 	case osfile.Folder:
 		page.onChosen = func([]FileEntry) {}
-		page.confirmButton = widget.NewButton(i18n.T("files.this_folder"), widget.ButtonFilled, page.withFolder(func(folder string) { finish(folder) }))
+		page.confirmButton = widget.NewButton(
+			i18n.T("files.this_folder"),
+			widget.ButtonFilled,
+			page.withFolder(func(folder string) { finish(folder) }),
+		)
 	case osfile.Save:
 		addSaveControls(page, request.Name, func(path string) { finish(path) })
 		popup.WithFocus(page.nameField)
@@ -69,7 +78,12 @@ func addSaveControls(page *fileBrowserPage, name string, onChosen func(path stri
 			onChosen(path)
 			return
 		}
-		page.picker.host.Confirm(widget.Confirmation{Title: i18n.T("files.replace_ask", typed), YesLabel: i18n.T("files.replace"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		page.picker.host.Confirm(widget.Confirmation{
+			Title:       i18n.T("files.replace_ask", typed),
+			YesLabel:    i18n.T("files.replace"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		},
 			func() { onChosen(path) })
 	})
 	field.OnSubmitted = func(string) { save() }

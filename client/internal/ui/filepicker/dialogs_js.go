@@ -68,7 +68,11 @@ func acceptedFileTypes() []string {
 
 func fileFromBlob(blob js.Value) desk.File {
 	size := int64(blob.Get("size").Float())
-	return desk.File{Name: blob.Get("name").String(), Size: size, Open: func() (io.ReadCloser, error) { return &blobReader{blob: blob, size: size}, nil }}
+	return desk.File{
+		Name: blob.Get("name").String(),
+		Size: size,
+		Open: func() (io.ReadCloser, error) { return &blobReader{blob: blob, size: size}, nil },
+	}
 }
 
 // blobReader reads a JavaScript Blob in chunks, so that a large file is never entirely in memory.

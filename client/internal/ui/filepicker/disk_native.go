@@ -123,7 +123,11 @@ func (d diskBrowser) List(folder string) (FolderListing, error) {
 		case info.IsDir():
 			l.Folders = append(l.Folders, Folder{e.Name(), path})
 		case info.Mode().IsRegular() && d.filter.matchesName(e.Name()):
-			l.Files = append(l.Files, FileEntry{desk.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }}, path, info.ModTime()})
+			l.Files = append(l.Files, FileEntry{
+				desk.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }},
+				path,
+				info.ModTime(),
+			})
 		}
 	}
 	slices.SortStableFunc(l.Folders, func(a, b Folder) int {

@@ -20,7 +20,12 @@ func TestDiskBrowserList(t *testing.T) {
 	}
 	browser := diskBrowser{dir, FileDialogs{}.extensions()}
 	l, err := browser.List(dir)
-	if err != nil || len(l.Folders) != 1 || len(l.Files) != 5 || l.Files[0].File.Name != "a.PDF" || l.Files[0].File.Size != 4 || l.ParentPath != filepath.Dir(dir) {
+	if err != nil ||
+		len(l.Folders) != 1 ||
+		len(l.Files) != 5 ||
+		l.Files[0].File.Name != "a.PDF" ||
+		l.Files[0].File.Size != 4 ||
+		l.ParentPath != filepath.Dir(dir) {
 		t.Errorf("%+v %v", l, err)
 	}
 	if p := browser.Roots(); len(p) < 2 || p[0].Path != filepath.Join(dir, "Downloads") {

@@ -41,7 +41,12 @@ func (fp *Picker) PickFiles(multiple bool, onChosen func([]desk.File)) {
 // PickFolder is like PickFiles, but selects all files of a folder.
 func (fp *Picker) PickFolder(onChosen func([]desk.File)) {
 	if b := fp.Chooser.Browser(); b != nil {
-		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: true, selectAllOnFolderOpen: true, onChosen: fp.closeBrowserThen(onChosen)})
+		fp.openFileBrowser(&fileBrowserPage{
+			browser:               b,
+			multiSelect:           true,
+			selectAllOnFolderOpen: true,
+			onChosen:              fp.closeBrowserThen(onChosen),
+		})
 		return
 	}
 	fp.Chooser.PickFolder(onChosen)

@@ -24,7 +24,11 @@ type timedView struct {
 	updates int
 }
 
-func (v *timedView) Model() any              { v.updates++; render.CallIfSet(v.onModel); return 0 }
+func (v *timedView) Model() any {
+	v.updates++
+	render.CallIfSet(v.onModel)
+	return 0
+}
 func (v *timedView) Draw() fyne.CanvasObject { return v.label }
 func (v *timedView) Title() string           { return "" }
 

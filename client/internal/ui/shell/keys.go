@@ -67,7 +67,11 @@ func (s *Shell) bindKeyboardHandlers() {
 			s.OpenPlace(PlaceSearch)
 		}
 	})
-	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt}, func(v HistoryNavigator) { v.GoBackOrForward(true) })
+	bindShortcut(
+		s,
+		&desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt},
+		func(v HistoryNavigator) { v.GoBackOrForward(true) },
+	)
 	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) {
 		if v, ok := s.keyReceiver().(HistoryNavigator); ok && s.acceptsKeyboardInput() && v.GoBackOrForward(false) {
 			return

@@ -46,8 +46,8 @@ type Options struct {
 	// nil, no exports are offered. A browser uses DownloadURL instead, which is nil elsewhere.
 	SaveStream  func(name string, write func(w io.WriteCloser, written func(error)), done func(error))
 	DownloadURL func(name, url string)
-	// PickFiles lets the user choose one local file or, if multiple is true, several; the list is empty if none was chosen. It is nil where there is no
-	// file picker.
+	// PickFiles lets the user choose one local file or, if multiple is true, several; the list is empty if none was
+	// chosen. It is nil where there is no file picker.
 	PickFiles func(multiple bool, onChosen func([]desk.File))
 	Consoles  ConsoleConstructors
 }

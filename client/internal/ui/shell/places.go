@@ -165,8 +165,15 @@ func (s *Shell) navigationModel() *pane.NavigationModel {
 	m.Account = pane.NavigationEntry{Icon: icons.CircleUser, Label: cmp.Or(name, i18n.T("common.settings"))}
 	m.Help = pane.NavigationEntry{ID: helpEntryID, Icon: icons.Info, Label: i18n.T("help.title")}
 	for _, p := range s.router.Places() {
-		e := pane.NavigationEntry{ID: string(p.ID), Icon: p.Icon, Label: i18n.T(p.LabelKey), Count: p.Count, HasAlert: p.HasAlert,
-			IsSelected: p.ID == s.CurrentPlace(), IsFrequent: p.ID == PlaceHome || p.ID == PlaceMeetings || p.ID == PlaceTasks}
+		e := pane.NavigationEntry{
+			ID:         string(p.ID),
+			Icon:       p.Icon,
+			Label:      i18n.T(p.LabelKey),
+			Count:      p.Count,
+			HasAlert:   p.HasAlert,
+			IsSelected: p.ID == s.CurrentPlace(),
+			IsFrequent: p.ID == PlaceHome || p.ID == PlaceMeetings || p.ID == PlaceTasks,
+		}
 		if p.ID != PlaceSearch {
 			m.Entries = append(m.Entries, e)
 		} else if m.Form == pane.NavigationSidebar {

@@ -43,7 +43,13 @@ func (s *Shell) ApplyTheme(scale float32) {
 	if s.IsClosed() {
 		return // Fyne has already released the window at shutdown
 	}
-	o := theme.Options{Mode: s.prefs.Mode, Scale: s.prefs.Scale, LeftHanded: s.prefs.LeftHand, ReduceMotion: s.prefs.Still, HighContrast: s.prefs.Contrast}
+	o := theme.Options{
+		Mode:         s.prefs.Mode,
+		Scale:        s.prefs.Scale,
+		LeftHanded:   s.prefs.LeftHand,
+		ReduceMotion: s.prefs.Still,
+		HighContrast: s.prefs.Contrast,
+	}
 	o.Mouse = s.prefs.Mouse && scale == 0
 	if scale > 0 {
 		o.Scale = scale

@@ -16,7 +16,12 @@ import (
 // The sidebar and page buttons switch sides without a restart, and the preference is saved.
 func TestLeftHandedModeMirrorsLayout(t *testing.T) {
 	var saved shell.Preferences
-	s := screentest.New(t, screentest.SignedInFake(), shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, SavePreferences: func(p shell.Preferences) { saved = p }}, screentest.TabletSize)
+	s := screentest.New(
+		t,
+		screentest.SignedInFake(),
+		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, SavePreferences: func(p shell.Preferences) { saved = p }},
+		screentest.TabletSize,
+	)
 	main := canvas.NewRectangle(nil)
 	side := canvas.NewRectangle(nil)
 	pair := pane.WithSidebar(main, side, 300)

@@ -29,7 +29,10 @@ func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, pos
 			if now == zero {
 				return nil
 			}
-			return panel(now, func() { postponed = now; s.updatePrompts() })
+			return panel(now, func() {
+				postponed = now
+				s.updatePrompts()
+			})
 		})
 		if changed {
 			s.placeMessages()

@@ -90,8 +90,14 @@ type Shell struct {
 
 // New creates the Shell for a window and applies the preferences. Call Start next, and Close to release it.
 func New(services Services, window fyne.Window, options Options) *Shell {
-	s := &Shell{Window: window, Options: options, Drafts: services.Drafts, services: services, prefs: options.Preferences,
-		screenHosts: map[int]*pane.Host{}}
+	s := &Shell{
+		Window:      window,
+		Options:     options,
+		Drafts:      services.Drafts,
+		services:    services,
+		prefs:       options.Preferences,
+		screenHosts: map[int]*pane.Host{},
+	}
 	s.Host = pane.NewHost(services.Device, services.Drafts, s.Update)
 	s.Host.Save = func(name string, data []byte, done func(error)) { s.Options.SaveFile(window, name, data, done) }
 	s.Host.Stack = pane.NewStack(widget.Column(0))

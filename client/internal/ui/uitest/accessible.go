@@ -15,7 +15,13 @@ import (
 )
 
 // pointerOnlyTypes are tappable widgets that need no element, because another control has the same effect.
-var pointerOnlyTypes = []string{"*form.Suggestion", "*reflowview.CropView", "*voteview.inputBlockingBackdrop", "*input.popup", "*widget.Dialog"}
+var pointerOnlyTypes = []string{
+	"*form.Suggestion",
+	"*reflowview.CropView",
+	"*voteview.inputBlockingBackdrop",
+	"*input.popup",
+	"*widget.Dialog",
+}
 
 // AssertAccessible fails the test if a screen reader would miss a tappable widget on c, or find a control without a name.
 func AssertAccessible(t *testing.T, c fyne.Canvas) {

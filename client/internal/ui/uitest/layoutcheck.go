@@ -96,7 +96,10 @@ func (r rect) intersect(o rect) rect {
 
 // contains reports whether o lies inside r, within the given tolerance.
 func (r rect) contains(o rect, tolerance float32) bool {
-	return o.topLeft.X >= r.topLeft.X-tolerance && o.topLeft.Y >= r.topLeft.Y-tolerance && o.bottomRight.X <= r.bottomRight.X+tolerance && o.bottomRight.Y <= r.bottomRight.Y+tolerance
+	return o.topLeft.X >= r.topLeft.X-tolerance &&
+		o.topLeft.Y >= r.topLeft.Y-tolerance &&
+		o.bottomRight.X <= r.bottomRight.X+tolerance &&
+		o.bottomRight.Y <= r.bottomRight.Y+tolerance
 }
 
 func (l *layoutChecker) walk(o fyne.CanvasObject, pos fyne.Position, parent ancestorLayoutContext) {
@@ -182,7 +185,9 @@ func (l *layoutChecker) isExemptFromChecks(o fyne.Widget) bool {
 	if _, ok := o.(*widget.Dialog); ok {
 		return true
 	}
-	return fmt.Sprintf("%T", o) == "*input.popup" || strings.HasPrefix(fmt.Sprintf("%T", o), "*internal") || strings.HasPrefix(fmt.Sprintf("%T", o), "*widget.scroll")
+	return fmt.Sprintf("%T", o) == "*input.popup" ||
+		strings.HasPrefix(fmt.Sprintf("%T", o), "*internal") ||
+		strings.HasPrefix(fmt.Sprintf("%T", o), "*widget.scroll")
 }
 
 func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ancestorLayoutContext) {
@@ -191,7 +196,10 @@ func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ances
 	}
 	hidden := s.Content.MinSize().Height > box.bottomRight.Y-box.topLeft.Y+0.5
 	seen := box.intersect(l.window)
-	if !parent.scrollsY && hidden && s.Direction != container.ScrollHorizontalOnly && seen.bottomRight.Y-seen.topLeft.Y < minViewportHeight {
+	if !parent.scrollsY &&
+		hidden &&
+		s.Direction != container.ScrollHorizontalOnly &&
+		seen.bottomRight.Y-seen.topLeft.Y < minViewportHeight {
 		l.report("a scrolled column of %.0f has %.0f to be seen in", s.Content.MinSize().Height, seen.bottomRight.Y-seen.topLeft.Y)
 	}
 	if !parent.scrollsY && box.bottomRight.Y > l.window.bottomRight.Y+0.5 && hidden {
@@ -290,7 +298,8 @@ func (l *layoutChecker) checkOverlaps() {
 		if strings.HasPrefix(a.name, "table.rowView") && strings.HasPrefix(b.name, "table.rowView") {
 			return // rows scroll under their table's header
 		}
-		if b.paintOrder > a.lastDescendantPaintOrder && !l.isHiddenByOpaqueBackground(a, b.paintOrder, both) || a.paintOrder < b.paintOrder && b.paintOrder <= a.lastDescendantPaintOrder && !a.bounds.contains(both, 1) {
+		if b.paintOrder > a.lastDescendantPaintOrder && !l.isHiddenByOpaqueBackground(a, b.paintOrder, both) ||
+			a.paintOrder < b.paintOrder && b.paintOrder <= a.lastDescendantPaintOrder && !a.bounds.contains(both, 1) {
 			l.report("%s lies over %s at %v", b.name, a.name, both)
 		}
 	})

@@ -36,15 +36,43 @@ func TestLayoutProblems(t *testing.T) {
 		objects []fyne.CanvasObject
 		want    string // prefix of the only expected problem
 	}{
-		{"all is well", []fyne.CanvasObject{withBounds(words("Chương trình"), 10, 10, 200, 20), withBounds(button(), 10, 60, 100, 48), withBounds(rows(), 0, 150, 300, 200)}, ""},
+		{
+			"all is well",
+			[]fyne.CanvasObject{
+				withBounds(words("Chương trình"), 10, 10, 200, 20),
+				withBounds(button(), 10, 60, 100, 48),
+				withBounds(rows(), 0, 150, 300, 200),
+			},
+			"",
+		},
 		{"words without room", []fyne.CanvasObject{withBounds(words("Chương trình họp"), 10, 10, 30, 20)}, `"Chương trình họp" needs`},
 		{"words out of the window", []fyne.CanvasObject{withBounds(words("Chương trình"), 280, 10, 200, 20)}, `"Chương trình" at (280,`},
 		{"words below the window", []fyne.CanvasObject{withBounds(words("Chương trình"), 10, 395, 200, 20)}, `"Chương trình" at (10,`},
-		{"words over words", []fyne.CanvasObject{withBounds(words("Chương trình"), 10, 10, 200, 20), withBounds(words("Tài liệu"), 40, 12, 200, 20)}, `"Tài liệu" lies over "Chương trình"`},
-		{"words below a ground", []fyne.CanvasObject{withBounds(words("Chương trình"), 10, 10, 200, 20), withBounds(ground(), 0, 0, 300, 100), withBounds(words("Tài liệu"), 40, 12, 200, 20)}, ""},
+		{
+			"words over words",
+			[]fyne.CanvasObject{withBounds(words("Chương trình"), 10, 10, 200, 20), withBounds(words("Tài liệu"), 40, 12, 200, 20)},
+			`"Tài liệu" lies over "Chương trình"`,
+		},
+		{
+			"words below a ground",
+			[]fyne.CanvasObject{
+				withBounds(words("Chương trình"), 10, 10, 200, 20),
+				withBounds(ground(), 0, 0, 300, 100),
+				withBounds(words("Tài liệu"), 40, 12, 200, 20),
+			},
+			"",
+		},
 		{"a small button", []fyne.CanvasObject{withBounds(button(), 10, 60, 100, 30)}, `widget.Button "Gửi" is only 100 x 30`},
 		{"a button out of the window", []fyne.CanvasObject{withBounds(button(), 250, 60, 100, 48)}, `widget.Button "Gửi" at (250,`},
-		{"a button over another", []fyne.CanvasObject{withBounds(button(), 10, 60, 100, 48), withBounds(ground(), 0, 0, 1, 1), withBounds(button(), 70, 60, 100, 48)}, `widget.Button "Gửi" lies over widget.Button "Gửi"`},
+		{
+			"a button over another",
+			[]fyne.CanvasObject{
+				withBounds(button(), 10, 60, 100, 48),
+				withBounds(ground(), 0, 0, 1, 1),
+				withBounds(button(), 70, 60, 100, 48),
+			},
+			`widget.Button "Gửi" lies over widget.Button "Gửi"`,
+		},
 		{"a column that is hardly seen", []fyne.CanvasObject{withBounds(rows(), 0, 150, 300, 50)}, "a scrolled column of"},
 		{"a column that ends below", []fyne.CanvasObject{withBounds(rows(), 0, 150, 300, 300)}, "a scrolled column ends at 450"},
 	} {

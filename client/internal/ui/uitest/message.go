@@ -44,7 +44,9 @@ func MessageProblems(c fyne.Canvas, show func()) (problems []string) {
 		}
 	}
 	for _, control := range withNotices.controls {
-		if slices.ContainsFunc(before.messages, func(m rect) bool { return m.contains(control.bounds, 0.5) && slices.Contains(after.messages, m) }) {
+		if slices.ContainsFunc(before.messages, func(m rect) bool {
+			return m.contains(control.bounds, 0.5) && slices.Contains(after.messages, m)
+		}) {
 			after.controls = append(after.controls, control) // a button of a notice that is still shown
 		}
 	}

@@ -27,7 +27,8 @@ import (
 func outline(c fyne.Canvas, positions bool) string {
 	w := &textSnapshotWriter{focused: c.Focused(), positions: positions}
 	if positions {
-		fmt.Fprintf(&w.Builder, "window %.0fx%.0f %s\n", c.Size().Width, c.Size().Height, hexColor(theme.Color(fynetheme.ColorNameBackground)))
+		fmt.Fprintf(&w.Builder, "window %.0fx%.0f %s\n",
+			c.Size().Width, c.Size().Height, hexColor(theme.Color(fynetheme.ColorNameBackground)))
 	}
 	top := snapshotAncestorContext{clip: rectOf(fyne.Position{}, c.Size())}
 	w.walk(c.Content(), top)
@@ -153,7 +154,8 @@ func describeShape(o fyne.CanvasObject) (label, style string) {
 		if o.TextStyle.Bold {
 			style += " bold"
 		}
-		return fmt.Sprintf("text %q", o.Text), style + map[fyne.TextAlign]string{fyne.TextAlignCenter: " center", fyne.TextAlignTrailing: " right"}[o.Alignment]
+		return fmt.Sprintf("text %q", o.Text), style +
+			map[fyne.TextAlign]string{fyne.TextAlignCenter: " center", fyne.TextAlignTrailing: " right"}[o.Alignment]
 	case *canvas.Rectangle:
 		label = "box"
 		style = describeFillAndStroke(o.FillColor, o.StrokeColor, o.StrokeWidth)

@@ -12,7 +12,14 @@ import (
 // AssertScreenshot compares a screen with its golden files (see AssertSnapshot), and then checks the screen's layout on
 // all Devices. The show function builds the screen on a new canvas. The checks are skipped if screenshots are not
 // compared in this run.
-func AssertScreenshot(t *testing.T, name string, language i18n.Language, o theme.Options, size fyne.Size, show func(*testing.T, theme.Options, fyne.Size) fyne.Canvas) {
+func AssertScreenshot(
+	t *testing.T,
+	name string,
+	language i18n.Language,
+	o theme.Options,
+	size fyne.Size,
+	show func(*testing.T, theme.Options, fyne.Size) fyne.Canvas,
+) {
 	t.Run(name, func(t *testing.T) {
 		RequireScreenshots(t)
 		i18n.SetLanguage(language)

@@ -42,8 +42,8 @@ const (
 // for such a function. The result reports whether a function was run.
 type RunQueuedFunc func(wait time.Duration) bool
 
-// AssertSnapshot compares c with the text snapshot testdata/NAME.snap. With the patched Fyne, it also compares the pixels if testdata/NAME.png
-// exists. A mismatch prints a diff and saves testdata/failed/NAME.png.
+// AssertSnapshot compares c with the text snapshot testdata/NAME.snap. With the patched Fyne, it also compares the
+// pixels if testdata/NAME.png exists. A mismatch prints a diff and saves testdata/failed/NAME.png.
 //
 // For a screen that loads in the background, pump must run its queued work; otherwise it is nil. If screenshots are not
 // compared in this run, AssertSnapshot only drains that queue. Call it on the UI goroutine.

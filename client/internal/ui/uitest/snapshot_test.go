@@ -51,8 +51,12 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 		}
 	}
 	App(theme.Options{Mode: theme.Light})
-	s := &sampleScreen{text: canvas.NewText("Agenda", color.Black), icon: widget.NewIcon(icons.Check, theme.AccentColor, 24),
-		button: widget.NewButton("Save", widget.ButtonTinted, func() {}), pixels: image.NewNRGBA(image.Rect(0, 0, 1, 1))}
+	s := &sampleScreen{
+		text:   canvas.NewText("Agenda", color.Black),
+		icon:   widget.NewIcon(icons.Check, theme.AccentColor, 24),
+		button: widget.NewButton("Save", widget.ButtonTinted, func() {}),
+		pixels: image.NewNRGBA(image.Rect(0, 0, 1, 1)),
+	}
 	picture := canvas.NewImageFromImage(s.pixels)
 	picture.SetMinSize(fyne.NewSquareSize(40))
 	w := test.NewTempWindow(t, container.NewVBox(s.text, s.icon, s.button, picture))
@@ -77,7 +81,10 @@ func TestSnapshotWithoutPositionsIgnoresThem(t *testing.T) {
 }
 
 func TestSnapshotReportsChanges(t *testing.T) {
-	repaint := func(s *sampleScreen) { s.pixels.Set(0, 0, color.Black); s.canvas.Content().Refresh() }
+	repaint := func(s *sampleScreen) {
+		s.pixels.Set(0, 0, color.Black)
+		s.canvas.Content().Refresh()
+	}
 	for name, c := range map[string]struct {
 		files  map[string]string
 		change func(*sampleScreen)

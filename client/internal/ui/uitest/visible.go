@@ -119,7 +119,11 @@ func (s *elementCollector) add(kind, text string, visible rect) {
 func (s *elementCollector) newElement(kind, text string, visible rect) Element {
 	px := func(v float32) int { return int(v * s.scale) }
 	return Element{
-		Kind: kind, Text: strings.Join(strings.Fields(text), " "),
-		X: px(visible.topLeft.X), Y: px(visible.topLeft.Y), W: px(visible.bottomRight.X - visible.topLeft.X), H: px(visible.bottomRight.Y - visible.topLeft.Y),
+		Kind: kind,
+		Text: strings.Join(strings.Fields(text), " "),
+		X:    px(visible.topLeft.X),
+		Y:    px(visible.topLeft.Y),
+		W:    px(visible.bottomRight.X - visible.topLeft.X),
+		H:    px(visible.bottomRight.Y - visible.topLeft.Y),
 	}
 }

@@ -41,7 +41,10 @@ func (l *Ledger) CheckBallotCounts(acceptedByOption []int, resultJSON []byte) er
 		} else if i < len(is.Options) && is.Options[i].Count > n {
 			kind = ViolationDuplicated
 		}
-		l.violations = append(l.violations, Violation{Kind: kind, Description: fmt.Sprintf("the acknowledged secret ballots %v do not match the result %s", acceptedByOption, resultJSON)})
+		l.violations = append(l.violations, Violation{
+			Kind:        kind,
+			Description: fmt.Sprintf("the acknowledged secret ballots %v do not match the result %s", acceptedByOption, resultJSON),
+		})
 	}
 	return nil
 }
@@ -81,7 +84,12 @@ func (l *Ledger) checkEvents() {
 			l.checkExactlyOnce(w, at)
 			for _, p := range at {
 				if before := latest[p.stream]; before != nil && before != w && p.seq < reached[p.stream] {
-					l.violations = append(l.violations, Violation{ViolationReordered, "executed after " + w.id + ", which was sent later", before, before.indexInSendOrder})
+					l.violations = append(l.violations, Violation{
+						ViolationReordered,
+						"executed after " + w.id + ", which was sent later",
+						before,
+						before.indexInSendOrder,
+					})
 				}
 				if p.seq > reached[p.stream] {
 					latest[p.stream] = w
@@ -107,7 +115,9 @@ func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 		return
 	}
 	for i, p := range positions {
-		told := slices.IndexFunc(cmd.streamPositions, func(o Position) bool { return streamNameForPerson(o.Stream, cmd.person) == p.stream })
+		told := slices.IndexFunc(cmd.streamPositions, func(o Position) bool {
+			return streamNameForPerson(o.Stream, cmd.person) == p.stream
+		})
 		// The server's answer lists positions only for streams that the sender may read. Few people may read the stream
 		// of absence reasons, so an answer may correctly omit that stream.
 		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > cmd.streamPositions[told].Seq
@@ -146,9 +156,17 @@ func (l *Ledger) checkCommandEffects(current *State) {
 		if is == value || l.hasViolationFromSameClient(by[key]) || !current.hasStreamOfKey(key) {
 			continue
 		}
-		f := Violation{ViolationLost, fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value), by[key], by[key].indexInSendOrder}
+		f := Violation{
+			ViolationLost,
+			fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value),
+			by[key],
+			by[key].indexInSendOrder,
+		}
 		for _, w := range all {
-			if w.client == f.command.client && w.indexInSendOrder < f.command.indexInSendOrder && w.expectedValuesAfterCommand(want)[key] == is && is != "" {
+			if w.client == f.command.client &&
+				w.indexInSendOrder < f.command.indexInSendOrder &&
+				w.expectedValuesAfterCommand(want)[key] == is &&
+				is != "" {
 				f.historyStartIndex = w.indexInSendOrder
 			}
 		}

@@ -73,7 +73,13 @@ type Violation struct {
 
 // New returns an empty ledger.
 func New() *Ledger {
-	return &Ledger{startedAt: time.Now(), commandsByID: map[string]*command{}, commandsByClient: map[string][]*command{}, eventsByStreamAndSeq: map[string]map[uint64]event{}, newestSeqByStream: map[string]uint64{}}
+	return &Ledger{
+		startedAt:            time.Now(),
+		commandsByID:         map[string]*command{},
+		commandsByClient:     map[string][]*command{},
+		eventsByStreamAndSeq: map[string]map[uint64]event{},
+		newestSeqByStream:    map[string]uint64{},
+	}
 }
 
 // AddTimelineNote adds an entry that concerns the whole room to the timeline.
@@ -107,7 +113,14 @@ func (l *Ledger) RecordSent(client, person string, data []byte) {
 	if w == nil {
 		var body commandBody
 		_ = json.Unmarshal(m.Body, &body) // the server refuses a malformed body
-		w = &command{client: client, person: person, id: m.Command, stream: streamNameForPerson(m.Stream, person), kind: body.Kind, body: m.Body}
+		w = &command{
+			client: client,
+			person: person,
+			id:     m.Command,
+			stream: streamNameForPerson(m.Stream, person),
+			kind:   body.Kind,
+			body:   m.Body,
+		}
 		l.commandsByID[m.Command] = w
 		l.lastSendIndex++
 		w.indexInSendOrder = l.lastSendIndex
@@ -158,7 +171,12 @@ func (l *Ledger) recordAnswer(m message) {
 			if len(m.PositionsAfterCommand) == 0 {
 				kind = ViolationLost
 			}
-			l.violations = append(l.violations, Violation{Kind: kind, Description: "the command got two different answers", command: w, historyStartIndex: w.indexInSendOrder})
+			l.violations = append(l.violations, Violation{
+				Kind:              kind,
+				Description:       "the command got two different answers",
+				command:           w,
+				historyStartIndex: w.indexInSendOrder,
+			})
 		}
 		return
 	}
@@ -182,7 +200,11 @@ func (l *Ledger) recordEvent(stream string, e event) {
 		return
 	}
 	if was.Command != e.Command || !bytes.Equal(was.Body, e.Body) {
-		l.violations = append(l.violations, Violation{Kind: ViolationDiverged, Description: fmt.Sprintf("%s %d was delivered both as %s and as %s", stream, e.Seq, was.Body, e.Body), command: l.commandsByID[e.Command]})
+		l.violations = append(l.violations, Violation{
+			Kind:        ViolationDiverged,
+			Description: fmt.Sprintf("%s %d was delivered both as %s and as %s", stream, e.Seq, was.Body, e.Body),
+			command:     l.commandsByID[e.Command],
+		})
 	}
 }
 
@@ -205,8 +227,18 @@ func (l *Ledger) CheckReadIsNotStale(server string, known map[string]uint64, ret
 	for _, p := range returned {
 		l.updateNewestSeq(p.Stream, p.Seq)
 		if p.Seq < known[p.Stream] {
-			l.timeline = append(l.timeline, l.newTimelineEntry("%s returns %s at %d, but %d was already delivered", server, p.Stream, p.Seq, known[p.Stream]))
-			l.violations = append(l.violations, Violation{Kind: ViolationReordered, Description: fmt.Sprintf("stale read: %s returned %s at %d after a client had received %d", server, p.Stream, p.Seq, known[p.Stream])})
+			l.timeline = append(l.timeline, l.newTimelineEntry(
+				"%s returns %s at %d, but %d was already delivered",
+				server,
+				p.Stream,
+				p.Seq,
+				known[p.Stream],
+			))
+			l.violations = append(l.violations, Violation{
+				Kind: ViolationReordered,
+				Description: fmt.Sprintf("stale read: %s returned %s at %d after a client had received %d",
+					server, p.Stream, p.Seq, known[p.Stream]),
+			})
 		}
 	}
 }
@@ -248,7 +280,10 @@ func (l *Ledger) isAnswerDurable(cmd *command, cutoff time.Duration) bool {
 	}
 	private := strings.HasPrefix(cmd.stream, "private_notes/")
 	return slices.ContainsFunc(l.commandsByClient[cmd.client], func(o *command) bool {
-		return len(o.streamPositions) > 0 && strings.HasPrefix(o.stream, "private_notes/") == private && o.answeredAt > cmd.answeredAt && o.answeredAt < cutoff
+		return len(o.streamPositions) > 0 &&
+			strings.HasPrefix(o.stream, "private_notes/") == private &&
+			o.answeredAt > cmd.answeredAt &&
+			o.answeredAt < cutoff
 	})
 }
 

@@ -28,7 +28,11 @@ func sampleLedger(t *testing.T) *Ledger {
 func stateWithBallot(t *testing.T, option int) *State {
 	t.Helper()
 	s := NewMeetingState()
-	err := s.AddSnapshot("p", fmt.Appendf(nil, `{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`, option))
+	err := s.AddSnapshot("p", fmt.Appendf(
+		nil,
+		`{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`,
+		option,
+	))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,12 +45,28 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 		mark int
 		want []Kind
 	}{
-		"same answer again":                     {`{"type":"done","command":"k1"}`, 1, nil},
-		"final state has another ballot":        {`{}`, 0, []Kind{ViolationLost}},
-		"different event at the same position":  {`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":3}}`, 1, []Kind{ViolationDiverged}},
-		"command is executed twice":             {`{"type":"event","stream":"item/m/i","seq":3,"command":"k2","body":{"n":2}}`, 1, []Kind{ViolationDuplicated}},
-		"no-op is executed later":               {`{"type":"event","stream":"item/m/i","seq":3,"command":"k1","body":{"n":1}}`, 1, []Kind{ViolationReordered}},
-		"second answer has another position":    {`{"type":"done","command":"k2","positions_after_command":[{"stream":"item/m/i","seq":3}]}`, 1, []Kind{ViolationDuplicated}},
+		"same answer again":              {`{"type":"done","command":"k1"}`, 1, nil},
+		"final state has another ballot": {`{}`, 0, []Kind{ViolationLost}},
+		"different event at the same position": {
+			`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":3}}`,
+			1,
+			[]Kind{ViolationDiverged},
+		},
+		"command is executed twice": {
+			`{"type":"event","stream":"item/m/i","seq":3,"command":"k2","body":{"n":2}}`,
+			1,
+			[]Kind{ViolationDuplicated},
+		},
+		"no-op is executed later": {
+			`{"type":"event","stream":"item/m/i","seq":3,"command":"k1","body":{"n":1}}`,
+			1,
+			[]Kind{ViolationReordered},
+		},
+		"second answer has another position": {
+			`{"type":"done","command":"k2","positions_after_command":[{"stream":"item/m/i","seq":3}]}`,
+			1,
+			[]Kind{ViolationDuplicated},
+		},
 		"acknowledged command is later refused": {`{"type":"refused","command":"k2","code":"not_found"}`, 1, []Kind{ViolationLost}},
 		"resend is refused for a full disk":     {`{"type":"refused","command":"k2","code":"storage_full"}`, 1, nil},
 	} {

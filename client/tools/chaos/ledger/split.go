@@ -24,7 +24,12 @@ func (l *Ledger) Acks() []AcknowledgedCommand {
 		if !w.answered || w.answerCode != "" || len(w.streamPositions) == 0 {
 			continue
 		}
-		a := AcknowledgedCommand{Client: w.client, Command: w.id, SentAt: l.startedAt.Add(w.timeline[0].elapsed), ReceivedAt: l.startedAt.Add(w.answeredAt)}
+		a := AcknowledgedCommand{
+			Client:     w.client,
+			Command:    w.id,
+			SentAt:     l.startedAt.Add(w.timeline[0].elapsed),
+			ReceivedAt: l.startedAt.Add(w.answeredAt),
+		}
 		for _, p := range w.streamPositions {
 			a.Positions = append(a.Positions, Position{streamNameForPerson(p.Stream, w.person), p.Seq})
 		}

@@ -123,7 +123,10 @@ func (w *command) expectedValuesAfterCommand(before map[string]string) map[strin
 	case "vote.cast":
 		return map[string]string{at(item, "vote %s of %s", b.Data.Vote, w.person): fmt.Sprint(b.Data.Ballot.Marks)}
 	case "rsvp.give":
-		return map[string]string{at("meeting/"+meeting, "answer of %s", w.person): b.Data.Reply, at("absence/"+meeting, "reason of %s", w.person): b.Data.Reason}
+		return map[string]string{
+			at("meeting/"+meeting, "answer of %s", w.person): b.Data.Reply,
+			at("absence/"+meeting, "reason of %s", w.person): b.Data.Reason,
+		}
 	case "item.set_audience":
 		return map[string]string{at("meeting/"+meeting, "%s is restricted", b.Data.ID): fmt.Sprint(b.Data.Restricted)}
 	case "page.show":

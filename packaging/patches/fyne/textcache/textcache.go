@@ -44,7 +44,10 @@ type Renderer struct {
 // NewRenderer returns a Renderer with empty caches. The Renderer keeps a reference to every font that it has used.
 // Callers should parse each font only once, or the copies accumulate in memory.
 func NewRenderer() *Renderer {
-	s := &Renderer{shapedRunCache: approximateLRUCache[shapedRunKey, shaping.Output]{maxWeight: maxCachedGlyphs}, glyphMaskCache: approximateLRUCache[glyphMaskCacheKey, *image.Alpha]{maxWeight: maxCachedMaskBytes}}
+	s := &Renderer{
+		shapedRunCache: approximateLRUCache[shapedRunKey, shaping.Output]{maxWeight: maxCachedGlyphs},
+		glyphMaskCache: approximateLRUCache[glyphMaskCacheKey, *image.Alpha]{maxWeight: maxCachedMaskBytes},
+	}
 	s.shaper.SetFontCacheSize(maxCachedFontFaces)
 	return s
 }
@@ -146,7 +149,12 @@ func (s *Renderer) glyphMask(glyph glyphMaskCacheKey) *image.Alpha {
 		data = emoji.Outline
 	}
 	if outline, ok := data.(font.GlyphOutline); ok {
-		out = s.rasterize(outline.Segments, glyph.size/float32(glyph.face.Upem()), float32(glyph.x)/glyphPositionsPerPixel, float32(glyph.y)/glyphPositionsPerPixel)
+		out = s.rasterize(
+			outline.Segments,
+			glyph.size/float32(glyph.face.Upem()),
+			float32(glyph.x)/glyphPositionsPerPixel,
+			float32(glyph.y)/glyphPositionsPerPixel,
+		)
 	}
 	s.glyphMaskCache.put(glyph, out, estimatedMaskBytes(out))
 	return out

@@ -31,7 +31,14 @@ func loadTestFace(t testing.TB) *font.Face {
 
 func newShapingInput(f *font.Face, text string, size float64) shaping.Input {
 	runes := []rune(text)
-	return shaping.Input{Text: runes, RunEnd: len(runes), Direction: di.DirectionLTR, Face: f, Size: fixed.Int26_6(size * 64), Script: language.Latin}
+	return shaping.Input{
+		Text:      runes,
+		RunEnd:    len(runes),
+		Direction: di.DirectionLTR,
+		Face:      f,
+		Size:      fixed.Int26_6(size * 64),
+		Script:    language.Latin,
+	}
 }
 
 var sampleTexts = []string{"Nguyễn Thị Phượng", "quận Bình Thạnh", "ĐẶNG VĂN ĐỨC", "Ủy ban nhân dân", "1.234,5 %", "", " ", "fi ffl AVAW"}

@@ -54,7 +54,13 @@ func TestPeople(t *testing.T) {
 			t.Errorf("%s lacks position or unit", p.Name)
 		}
 	}
-	want := map[demodata.Role]int{demodata.RoleChair: 1, demodata.RoleDelegate: 18, demodata.RoleSecretary: 2, demodata.RoleGuest: 10, demodata.RoleProjector: 1}
+	want := map[demodata.Role]int{
+		demodata.RoleChair:     1,
+		demodata.RoleDelegate:  18,
+		demodata.RoleSecretary: 2,
+		demodata.RoleGuest:     10,
+		demodata.RoleProjector: 1,
+	}
 	if diff := cmp.Diff(want, counts); diff != "" {
 		t.Errorf("roles (-want +got):\n%s", diff)
 	}
@@ -171,9 +177,18 @@ var pdfPageObjectPattern = regexp.MustCompile(`/Type /Page\n`)
 
 func TestDocumentSizes(t *testing.T) {
 	limits := map[string][2]int{ // minimum and maximum page count
-		demodata.MonthlyReportDocumentID: {60, 90}, demodata.SlidesDocumentID: {10, 15}, demodata.BudgetProposalDocumentID: {6, 9}, demodata.DraftResolutionDocumentID: {2, 5},
-		demodata.BudgetAnnexDocumentID: {8, 14}, demodata.ProjectListDocumentID: {300, 300}, demodata.ZoningProposalDocumentID: {2, 4}, demodata.LandUseMapDocumentID: {1, 1}, demodata.ScannedLetterDocumentID: {2, 3},
-		demodata.PersonnelProposalDocumentID: {2, 3}, demodata.ConclusionsDocumentID: {2, 3}, demodata.WorkProgrammeDocumentID: {2, 4},
+		demodata.MonthlyReportDocumentID:     {60, 90},
+		demodata.SlidesDocumentID:            {10, 15},
+		demodata.BudgetProposalDocumentID:    {6, 9},
+		demodata.DraftResolutionDocumentID:   {2, 5},
+		demodata.BudgetAnnexDocumentID:       {8, 14},
+		demodata.ProjectListDocumentID:       {300, 300},
+		demodata.ZoningProposalDocumentID:    {2, 4},
+		demodata.LandUseMapDocumentID:        {1, 1},
+		demodata.ScannedLetterDocumentID:     {2, 3},
+		demodata.PersonnelProposalDocumentID: {2, 3},
+		demodata.ConclusionsDocumentID:       {2, 3},
+		demodata.WorkProgrammeDocumentID:     {2, 4},
 	}
 	files, err := documentFiles()
 	if err != nil {
@@ -200,7 +215,12 @@ func TestLongDocumentsHaveOutlines(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for key, least := range map[string]int{demodata.MonthlyReportDocumentID: 80, demodata.ProjectListDocumentID: 70, demodata.BudgetAnnexDocumentID: 5, demodata.SlidesDocumentID: 10} {
+	for key, least := range map[string]int{
+		demodata.MonthlyReportDocumentID: 80,
+		demodata.ProjectListDocumentID:   70,
+		demodata.BudgetAnnexDocumentID:   5,
+		demodata.SlidesDocumentID:        10,
+	} {
 		if n := bytes.Count(files[key], []byte("/Parent ")) - len(pdfPageObjectPattern.FindAll(files[key], -1)); n < least {
 			t.Errorf("%s has %d bookmarks, want %d or more", key, n, least)
 		}

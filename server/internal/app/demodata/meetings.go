@@ -28,7 +28,14 @@ func regularMeeting(start time.Time) Meeting {
 		Status:       StatusPublished,
 		Body:         official.CommitteeBody,
 		Participants: participants,
-		Items:        []Item{reportAgendaItem(), budgetAgendaItem(), projectsAgendaItem(), planningAgendaItem(), personnelAgendaItem(), programmeAgendaItem()},
+		Items: []Item{
+			reportAgendaItem(),
+			budgetAgendaItem(),
+			projectsAgendaItem(),
+			planningAgendaItem(),
+			personnelAgendaItem(),
+			programmeAgendaItem(),
+		},
 	}
 }
 
@@ -37,9 +44,12 @@ func reportAgendaItem() Item {
 		Number: "1",
 		Title: "Báo cáo tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11 và 11 tháng năm 2026; " +
 			"nhiệm vụ, giải pháp trọng tâm tháng 12 năm 2026",
-		Kind: KindReport, Unit: financeAgencyName, ReporterKey: "trach", DurationMinutes: 40,
-		GuestKeys:    []string{"lanh", "thao", "que"},
-		DocumentKeys: []string{MonthlyReportDocumentID, SlidesDocumentID},
+		Kind:            KindReport,
+		Unit:            financeAgencyName,
+		ReporterKey:     "trach",
+		DurationMinutes: 40,
+		GuestKeys:       []string{"lanh", "thao", "que"},
+		DocumentKeys:    []string{MonthlyReportDocumentID, SlidesDocumentID},
 	}
 }
 
@@ -48,9 +58,12 @@ func budgetAgendaItem() Item {
 		Number: "2",
 		Title: "Dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027, " +
 			"trình Hội đồng nhân dân thành phố",
-		Kind: KindVote, Unit: financeAgencyName, ReporterKey: "trach", DurationMinutes: 60,
-		GuestKeys:    []string{"huan", "lanh", "chi", "thao"},
-		DocumentKeys: []string{BudgetProposalDocumentID, DraftResolutionDocumentID, BudgetAnnexDocumentID},
+		Kind:            KindVote,
+		Unit:            financeAgencyName,
+		ReporterKey:     "trach",
+		DurationMinutes: 60,
+		GuestKeys:       []string{"huan", "lanh", "chi", "thao"},
+		DocumentKeys:    []string{BudgetProposalDocumentID, DraftResolutionDocumentID, BudgetAnnexDocumentID},
 		PreparedVote: &PreparedVote{Question: "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương " +
 			"và phương án phân bổ ngân sách cấp thành phố năm 2027"},
 	}
@@ -58,21 +71,27 @@ func budgetAgendaItem() Item {
 
 func projectsAgendaItem() Item {
 	return Item{
-		Number: "3",
-		Title:  "Danh mục công trình, dự án sử dụng vốn đầu tư công năm 2027 của thành phố",
-		Kind:   KindDecide, Unit: financeAgencyName, ReporterKey: "chi", DurationMinutes: 30,
-		GuestKeys:    []string{"lanh", "chi", "kich"},
-		DocumentKeys: []string{ProjectListDocumentID},
+		Number:          "3",
+		Title:           "Danh mục công trình, dự án sử dụng vốn đầu tư công năm 2027 của thành phố",
+		Kind:            KindDecide,
+		Unit:            financeAgencyName,
+		ReporterKey:     "chi",
+		DurationMinutes: 30,
+		GuestKeys:       []string{"lanh", "chi", "kich"},
+		DocumentKeys:    []string{ProjectListDocumentID},
 	}
 }
 
 func planningAgendaItem() Item {
 	return Item{
-		Number: "4",
-		Title:  "Đồ án quy hoạch phân khu đô thị ven sông Lam Giang, tỷ lệ 1/2000",
-		Kind:   KindDiscuss, Unit: constructionAgencyName, ReporterKey: "khoat", DurationMinutes: 45,
-		GuestKeys:    []string{"toan", "mai", "thoa", "an"},
-		DocumentKeys: []string{ZoningProposalDocumentID, LandUseMapDocumentID, ScannedLetterDocumentID},
+		Number:          "4",
+		Title:           "Đồ án quy hoạch phân khu đô thị ven sông Lam Giang, tỷ lệ 1/2000",
+		Kind:            KindDiscuss,
+		Unit:            constructionAgencyName,
+		ReporterKey:     "khoat",
+		DurationMinutes: 45,
+		GuestKeys:       []string{"toan", "mai", "thoa", "an"},
+		DocumentKeys:    []string{ZoningProposalDocumentID, LandUseMapDocumentID, ScannedLetterDocumentID},
 	}
 }
 
@@ -81,9 +100,12 @@ func personnelAgendaItem() Item {
 		Number:            "5",
 		Title:             "Kiện toàn nhân sự lãnh đạo Ban Quản lý dự án đầu tư xây dựng thành phố",
 		TitleForOutsiders: "Nội dung có thành phần hạn chế",
-		Kind:              KindVote, Unit: homeAffairsAgencyName, ReporterKey: "khue", DurationMinutes: 20,
-		Restricted:   true,
-		DocumentKeys: []string{PersonnelProposalDocumentID},
+		Kind:              KindVote,
+		Unit:              homeAffairsAgencyName,
+		ReporterKey:       "khue",
+		DurationMinutes:   20,
+		Restricted:        true,
+		DocumentKeys:      []string{PersonnelProposalDocumentID},
 		PreparedVote: &PreparedVote{
 			Question: "Thống nhất chủ trương bổ nhiệm ông Hà Thiện Lương giữ chức vụ Phó Giám đốc Ban Quản lý dự án " +
 				"đầu tư xây dựng thành phố",
@@ -94,10 +116,13 @@ func personnelAgendaItem() Item {
 
 func programmeAgendaItem() Item {
 	return Item{
-		Number: "6",
-		Title:  "Việc thực hiện kết luận phiên họp tháng 10 và Chương trình công tác tháng 12 năm 2026",
-		Kind:   KindDecide, Unit: officeAgencyName, ReporterKey: "dinh", DurationMinutes: 20,
-		DocumentKeys: []string{ConclusionsDocumentID, WorkProgrammeDocumentID},
+		Number:          "6",
+		Title:           "Việc thực hiện kết luận phiên họp tháng 10 và Chương trình công tác tháng 12 năm 2026",
+		Kind:            KindDecide,
+		Unit:            officeAgencyName,
+		ReporterKey:     "dinh",
+		DurationMinutes: 20,
+		DocumentKeys:    []string{ConclusionsDocumentID, WorkProgrammeDocumentID},
 	}
 }
 
@@ -123,12 +148,20 @@ func lunarNewYearMeeting(start time.Time) Meeting {
 		Participants: participants,
 		Items: []Item{
 			{
-				Number: "1", Title: "Phương án dự trữ hàng hóa thiết yếu, bình ổn thị trường dịp Tết",
-				Kind: KindReport, Unit: "Sở Công Thương", ReporterKey: "chan", DurationMinutes: 30,
+				Number:          "1",
+				Title:           "Phương án dự trữ hàng hóa thiết yếu, bình ổn thị trường dịp Tết",
+				Kind:            KindReport,
+				Unit:            "Sở Công Thương",
+				ReporterKey:     "chan",
+				DurationMinutes: 30,
 			},
 			{
-				Number: "2", Title: "Kế hoạch tổ chức các hoạt động văn hóa, lễ hội đón năm mới và bảo đảm an ninh trật tự",
-				Kind: KindDiscuss, Unit: "Sở Văn hóa, Thể thao và Du lịch", ReporterKey: "uyen", DurationMinutes: 45,
+				Number:          "2",
+				Title:           "Kế hoạch tổ chức các hoạt động văn hóa, lễ hội đón năm mới và bảo đảm an ninh trật tự",
+				Kind:            KindDiscuss,
+				Unit:            "Sở Văn hóa, Thể thao và Du lịch",
+				ReporterKey:     "uyen",
+				DurationMinutes: 45,
 			},
 		},
 	}

@@ -19,7 +19,14 @@ func TestTextIsExtractable(t *testing.T) {
 		t.Fatal(err)
 	}
 	for key, words := range map[string][]string{
-		demodata.BudgetProposalDocumentID:    {"Số: 12/TTr-STC", "SỞ TÀI CHÍNH", "Hải Lam, ngày 18 tháng 11 năm 2026", "48.350", "30.750", "Nguyễn Hữu Trạch"},
+		demodata.BudgetProposalDocumentID: {
+			"Số: 12/TTr-STC",
+			"SỞ TÀI CHÍNH",
+			"Hải Lam, ngày 18 tháng 11 năm 2026",
+			"48.350",
+			"30.750",
+			"Nguyễn Hữu Trạch",
+		},
 		demodata.DraftResolutionDocumentID:   {"DỰ THẢO", "QUYẾT NGHỊ:", "Điều 4. Tổ chức thực hiện", "30.750 tỷ đồng"},
 		demodata.MonthlyReportDocumentID:     {"Số: 215/BC-STC", "42.180 tỷ đồng", "PHỤ LỤC II", "Đặc khu Hòn Sam"},
 		demodata.BudgetAnnexDocumentID:       {"6.945.000", "Biểu số 05", "11.120.000"},

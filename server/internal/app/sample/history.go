@@ -90,13 +90,22 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, docume
 	secretary := h.submitter(m.Key, secretaryID)
 	chair := h.submitter(m.Key, chairID)
 	at := func(minute int, by *commandSubmitter, commands ...meeting.Command) {
-		h.steps = append(h.steps, step{start.Add(time.Duration(minute) * time.Minute), func(ctx context.Context) error { return by.submit(ctx, commands...) }})
+		h.steps = append(h.steps, step{
+			start.Add(time.Duration(minute) * time.Minute),
+			func(ctx context.Context) error { return by.submit(ctx, commands...) },
+		})
 	}
-	h.steps = append(h.steps, step{start.AddDate(0, 0, -7), func(ctx context.Context) error { return createMeeting(ctx, h.services, m, h.files) }})
+	h.steps = append(h.steps, step{
+		start.AddDate(0, 0, -7),
+		func(ctx context.Context) error { return createMeeting(ctx, h.services, m, h.files) },
+	})
 
 	reporter := meeting.PersonID(past.ReporterKey)
 	deputy := members[1+n%3]
-	absent := slices.DeleteFunc([]meeting.PersonID{members[4+n%15], members[4+(n+7)%15]}[:1+n%2], func(p meeting.PersonID) bool { return p == reporter })
+	absent := slices.DeleteFunc(
+		[]meeting.PersonID{members[4+n%15], members[4+(n+7)%15]}[:1+n%2],
+		func(p meeting.PersonID) bool { return p == reporter },
+	)
 	present := slices.DeleteFunc(slices.Clone(members), func(p meeting.PersonID) bool { return slices.Contains(absent, p) })
 	at(-10, secretary, meeting.RecordPresence{People: append(present, secretaryID), As: attendance.Present})
 	for _, p := range absent {
@@ -113,8 +122,13 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, docume
 	letters := []rune(past.Task)
 	description := strings.ToUpper(string(letters[:1])) + string(letters[1:])
 	ref := task.Ref{Task: task.ID(m.Key)}
-	h.planTask(start.Add(2*time.Hour), members[0], task.Assign{Ref: ref, Description: description, Due: due.Format(time.DateOnly),
-		Assignee: task.Party{Person: reporter}, Source: task.Source{Meeting: m.Key, Item: item, Conclusion: 1}})
+	h.planTask(start.Add(2*time.Hour), members[0], task.Assign{
+		Ref:         ref,
+		Description: description,
+		Due:         due.Format(time.DateOnly),
+		Assignee:    task.Party{Person: reporter},
+		Source:      task.Source{Meeting: m.Key, Item: item, Conclusion: 1},
+	})
 	if past.DaysAgo <= issuedWithinDays {
 		h.steps = append(h.steps, step{start.Add(7 * time.Hour), func(ctx context.Context) error { return documents.issue(ctx, m.Key) }})
 	}
@@ -130,12 +144,23 @@ func (h *history) submitter(meetingID string, person meeting.PersonID) *commandS
 
 // newPastMeeting returns the nth past meeting, and the committee's members in order of precedence.
 func newPastMeeting(n int, past demodata.PastMeeting, start time.Time) (m demodata.Meeting, members []meeting.PersonID) {
-	item := demodata.Item{Title: "Báo cáo về " + past.Subject, Kind: demodata.KindDecide, ReporterKey: past.ReporterKey, DurationMinutes: 90}
+	item := demodata.Item{
+		Title:           "Báo cáo về " + past.Subject,
+		Kind:            demodata.KindDecide,
+		ReporterKey:     past.ReporterKey,
+		DurationMinutes: 90,
+	}
 	if past.DocumentKey != "" {
 		item.DocumentKeys = []string{past.DocumentKey}
 	}
-	m = demodata.Meeting{Key: fmt.Sprintf("chuyen-de-%d", n+1), Title: "Phiên họp chuyên đề về " + past.Subject, Place: demodata.Meetings(start)[0].Place,
-		Start: start, Status: demodata.StatusPublished, Body: official.CommitteeBody}
+	m = demodata.Meeting{
+		Key:    fmt.Sprintf("chuyen-de-%d", n+1),
+		Title:  "Phiên họp chuyên đề về " + past.Subject,
+		Place:  demodata.Meetings(start)[0].Place,
+		Start:  start,
+		Status: demodata.StatusPublished,
+		Body:   official.CommitteeBody,
+	}
 	for _, p := range demodata.People() {
 		if p.IsCommitteeMember {
 			members = append(members, meeting.PersonID(p.Key))

@@ -71,8 +71,10 @@ func (i *issuer) sign(ctx context.Context, v official.Version, role official.Sig
 	}
 	key := i.keys[holder.Subject]
 	signer := cmp.Or(holder.Person, secretaryID)
-	progress := call(ctx, i, signer, protocol.StartSigning.With(protocol.BeginSigning{Certificates: [][]byte{key.certificate},
-		SigningTarget: protocol.SigningTarget{Version: 1, Hash: v.LatestFile().Hash, Role: role}}, path...))
+	progress := call(ctx, i, signer, protocol.StartSigning.With(protocol.BeginSigning{
+		Certificates:  [][]byte{key.certificate},
+		SigningTarget: protocol.SigningTarget{Version: 1, Hash: v.LatestFile().Hash, Role: role},
+	}, path...))
 	for progress.Digest != nil {
 		signed := protocol.SignedDigest{Digest: progress.Digest}
 		signed.Signature, i.err = ecdsa.SignASN1(rand.Reader, key.private, progress.Digest)
@@ -84,8 +86,12 @@ func (i *issuer) bindNewKey(ctx context.Context, holder roster.SetCertificate) (
 	if key.private, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
 		return key, err
 	}
-	c := &x509.Certificate{Subject: pkix.Name{CommonName: holder.Subject}, KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment,
-		NotBefore: i.Clock.Now().AddDate(0, -1, 0), NotAfter: i.Clock.Now().AddDate(5, 0, 0)}
+	c := &x509.Certificate{
+		Subject:   pkix.Name{CommonName: holder.Subject},
+		KeyUsage:  x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment,
+		NotBefore: i.Clock.Now().AddDate(0, -1, 0),
+		NotAfter:  i.Clock.Now().AddDate(5, 0, 0),
+	}
 	if key.certificate, err = x509.CreateCertificate(rand.Reader, c, c, key.private.Public(), key.private); err != nil {
 		return key, err
 	}
@@ -97,7 +103,13 @@ func (i *issuer) bindNewKey(ctx context.Context, holder roster.SetCertificate) (
 func call[Reply any](ctx context.Context, i *issuer, person roster.PersonID, request protocol.Request[Reply]) (reply Reply) {
 	for _, p := range demodata.People() {
 		if p.Key == string(person) && i.tokens[person] == "" && i.err == nil {
-			i.tokens[person], _, i.err = i.services.Accounts.SignIn(ctx, person, p.PIN, protocol.Device{ID: "sample", Name: "Máy văn thư"}, "127.0.0.1")
+			i.tokens[person], _, i.err = i.services.Accounts.SignIn(
+				ctx,
+				person,
+				p.PIN,
+				protocol.Device{ID: "sample", Name: "Máy văn thư"},
+				"127.0.0.1",
+			)
 		}
 	}
 	body, err := json.Marshal(request.Body)

@@ -30,8 +30,20 @@ func (h *history) openConsultation(ctx context.Context) error {
 	commands := []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: title, Purpose: meeting.ForOpinions, Body: official.CommitteeBody}},
 		meeting.PlanConsultation{Title: title, Questions: []string{"Thống nhất các nội dung và thời hạn trình trong dự thảo"}, Workdays: 5},
-		meeting.AttachDocument{Item: meeting.ConsultationItem, Document: "draft", Title: file.Title, Type: file.Kind, Hash: file.hash, Name: file.FileName},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: chairID, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.AttachDocument{
+			Item:     meeting.ConsultationItem,
+			Document: "draft",
+			Title:    file.Title,
+			Type:     file.Kind,
+			Hash:     file.hash,
+			Name:     file.FileName,
+		},
+		meeting.SetParticipant{Participant: meeting.Participant{
+			Person:   chairID,
+			Member:   true,
+			Chairman: true,
+			Roles:    []meeting.Role{meeting.Chair},
+		}},
 	}
 	for _, p := range members[1:] {
 		commands = append(commands, meeting.SetParticipant{Participant: meeting.Participant{Person: p, Member: true}})

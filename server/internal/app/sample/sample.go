@@ -80,8 +80,14 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 			kind = roster.KindProjector
 		}
 		err := s.AddPerson(ctx, roster.Person{
-			ID: roster.PersonID(p.Key), Kind: kind, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit,
-			Order: p.ListOrder, Admin: p.Role == demodata.RoleSecretary,
+			ID:        roster.PersonID(p.Key),
+			Kind:      kind,
+			Name:      p.Name,
+			Honorific: p.Honorific,
+			Position:  p.Position,
+			Unit:      p.Unit,
+			Order:     p.ListOrder,
+			Admin:     p.Role == demodata.RoleSecretary,
 		}, p.PIN)
 		if err != nil {
 			return nil, fmt.Errorf("sample person %s: %w", p.Key, err)
@@ -154,7 +160,11 @@ func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Comma
 		w.commandCount++
 		answered := make(chan engine.CommandResult, 1)
 		err := w.services.Registry.Submit(ctx, w.meetingID, engine.Command{
-			Key:      engine.CommandKey{PersonID: w.personID, ClientID: w.clientID, CommandID: fmt.Sprintf("%s-%d", w.meetingID, w.commandCount)},
+			Key: engine.CommandKey{
+				PersonID:  w.personID,
+				ClientID:  w.clientID,
+				CommandID: fmt.Sprintf("%s-%d", w.meetingID, w.commandCount),
+			},
 			Actor:    meeting.Actor{Person: meeting.PersonID(w.personID)},
 			Payload:  c,
 			OnResult: func(r engine.CommandResult) { answered <- r },
@@ -185,8 +195,12 @@ func createMeeting(ctx context.Context, s *app.Services, m demodata.Meeting, fil
 		minutes += i.DurationMinutes
 	}
 	err := w.submit(ctx, meeting.Create{Description: meeting.Description{
-		Title: m.Title, Body: m.Body, Place: m.Place, Starts: m.Start.UTC(),
-		Ends: m.Start.Add(time.Duration(minutes) * time.Minute).UTC(), Address: meeting.Comrade,
+		Title:   m.Title,
+		Body:    m.Body,
+		Place:   m.Place,
+		Starts:  m.Start.UTC(),
+		Ends:    m.Start.Add(time.Duration(minutes) * time.Minute).UTC(),
+		Address: meeting.Comrade,
 	}})
 	if err != nil {
 		return err
@@ -213,7 +227,9 @@ func addParticipants(ctx context.Context, w *commandSubmitter, m demodata.Meetin
 	chairman := demodata.People()[0].Key
 	for _, p := range m.Participants {
 		part := meeting.Participant{
-			Person: meeting.PersonID(p.PersonKey), Member: members[p.PersonKey], Chairman: p.PersonKey == chairman,
+			Person:   meeting.PersonID(p.PersonKey),
+			Member:   members[p.PersonKey],
+			Chairman: p.PersonKey == chairman,
 		}
 		if p.Role != demodata.RoleDelegate {
 			part.Roles = []meeting.Role{meeting.Role(p.Role)}
@@ -225,10 +241,20 @@ func addParticipants(ctx context.Context, w *commandSubmitter, m demodata.Meetin
 	return nil
 }
 
-func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Meeting, i demodata.Item, files map[string]uploadedFile) error {
+func addItem(
+	ctx context.Context,
+	w *commandSubmitter,
+	id string,
+	m demodata.Meeting,
+	i demodata.Item,
+	files map[string]uploadedFile,
+) error {
 	add := meeting.AddItem{
-		ID: meeting.ItemID(id), Type: meeting.ItemKind(i.Kind), Minutes: i.DurationMinutes, Restricted: i.Restricted,
-		Details: meeting.ItemDetails{Title: i.Title, Unit: i.Unit, Reporter: meeting.PersonID(i.ReporterKey)},
+		ID:         meeting.ItemID(id),
+		Type:       meeting.ItemKind(i.Kind),
+		Minutes:    i.DurationMinutes,
+		Restricted: i.Restricted,
+		Details:    meeting.ItemDetails{Title: i.Title, Unit: i.Unit, Reporter: meeting.PersonID(i.ReporterKey)},
 	}
 	for _, guest := range i.GuestKeys {
 		add.Audience = append(add.Audience, meeting.PersonID(guest))
@@ -245,8 +271,12 @@ func addItem(ctx context.Context, w *commandSubmitter, id string, m demodata.Mee
 			return err
 		}
 		err := w.submit(ctx, meeting.AttachDocument{
-			Item: add.ID, Document: meeting.DocumentID(fmt.Sprintf("%s-%d", id, n+1)),
-			Title: f.Title, Type: f.Kind, Hash: f.hash, Name: document.CleanName(f.FileName),
+			Item:     add.ID,
+			Document: meeting.DocumentID(fmt.Sprintf("%s-%d", id, n+1)),
+			Title:    f.Title,
+			Type:     f.Kind,
+			Hash:     f.hash,
+			Name:     document.CleanName(f.FileName),
 		})
 		if err != nil {
 			return err

@@ -36,8 +36,11 @@ func Install(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		// Use a virtual service account: it has no password and can access only its own directory.
 		s, err = m.CreateService(Name, program, mgr.Config{
-			StartType: mgr.StartAutomatic, ErrorControl: mgr.ErrorNormal, ServiceStartName: `NT SERVICE\` + Name,
-			DisplayName: "Máy chủ phòng họp không giấy", Description: "phonghop: tài liệu, trình bày và biểu quyết của phòng họp. Dữ liệu: " + serviceRootDir(),
+			StartType:        mgr.StartAutomatic,
+			ErrorControl:     mgr.ErrorNormal,
+			ServiceStartName: `NT SERVICE\` + Name,
+			DisplayName:      "Máy chủ phòng họp không giấy",
+			Description:      "phonghop: tài liệu, trình bày và biểu quyết của phòng họp. Dữ liệu: " + serviceRootDir(),
 		}, "service", "run")
 	}
 	if err != nil {
@@ -117,7 +120,18 @@ const firewallRuleName = "phonghop server"
 func openFirewall(ctx context.Context, program string) error {
 	_ = netsh(ctx, "delete", "rule", "name="+firewallRuleName) // from an earlier installation, if any
 	for _, what := range [][]string{{"protocol=TCP"}, {"protocol=UDP", "localport=5353", "remoteip=localsubnet"}} {
-		err := netsh(ctx, append([]string{"add", "rule", "name=" + firewallRuleName, "dir=in", "action=allow", "profile=any", "program=" + program}, what...)...)
+		err := netsh(
+			ctx,
+			append([]string{
+				"add",
+				"rule",
+				"name=" + firewallRuleName,
+				"dir=in",
+				"action=allow",
+				"profile=any",
+				"program=" + program,
+			}, what...)...,
+		)
 		if err != nil {
 			return err
 		}
@@ -130,7 +144,8 @@ func netsh(ctx context.Context, args ...string) error {
 	if err != nil {
 		return err
 	}
-	output, err := exec.CommandContext(ctx, filepath.Join(system, "netsh.exe"), append([]string{"advfirewall", "firewall"}, args...)...).CombinedOutput() //nolint:gosec // system program
+	output, err := exec.CommandContext(ctx, filepath.Join(system, "netsh.exe"), append([]string{"advfirewall", "firewall"}, args...)...).
+		CombinedOutput() //nolint:gosec // system program
 	if err != nil {
 		return fmt.Errorf("%w: %s", err, output)
 	}
@@ -140,7 +155,9 @@ func netsh(ctx context.Context, args ...string) error {
 // prepareServiceDir creates the service's directory and default settings, accessible only to the system,
 // administrators and the service.
 func prepareServiceDir(path string) error {
-	rights, err := windows.SecurityDescriptorFromString("O:BAG:BAD:PAI(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;0x1301bf;;;" + serviceSID(Name) + ")")
+	rights, err := windows.SecurityDescriptorFromString(
+		"O:BAG:BAD:PAI(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;0x1301bf;;;" + serviceSID(Name) + ")",
+	)
 	if err != nil {
 		return err
 	}
@@ -189,12 +206,22 @@ func resetDirPermissions(path string, rights *windows.SECURITY_DESCRIPTOR) error
 	if err != nil {
 		return err
 	}
-	if !owner.IsWellKnown(windows.WinBuiltinAdministratorsSid) && !owner.IsWellKnown(windows.WinLocalSystemSid) && !owner.Equals(self.User.Sid) {
+	if !owner.IsWellKnown(windows.WinBuiltinAdministratorsSid) &&
+		!owner.IsWellKnown(windows.WinLocalSystemSid) &&
+		!owner.Equals(self.User.Sid) {
 		return errors.New("it is owned by a non-administrator: inspect it, move it away and try again")
 	}
 	dacl, _, err := rights.DACL()
 	if err != nil {
 		return err
 	}
-	return windows.SetNamedSecurityInfo(path, windows.SE_FILE_OBJECT, windows.DACL_SECURITY_INFORMATION|windows.PROTECTED_DACL_SECURITY_INFORMATION, nil, nil, dacl, nil)
+	return windows.SetNamedSecurityInfo(
+		path,
+		windows.SE_FILE_OBJECT,
+		windows.DACL_SECURITY_INFORMATION|windows.PROTECTED_DACL_SECURITY_INFORMATION,
+		nil,
+		nil,
+		dacl,
+		nil,
+	)
 }

@@ -56,7 +56,11 @@ const stopTimeout = time.Minute
 
 // Execute implements svc.Handler. If the program exits although nobody asked it to stop, Execute reports a failure, so
 // that Windows restarts the service.
-func (h windowsServiceHandler) Execute(_ []string, requests <-chan svc.ChangeRequest, status chan<- svc.Status) (serviceSpecific bool, code uint32) {
+func (h windowsServiceHandler) Execute(
+	_ []string,
+	requests <-chan svc.ChangeRequest,
+	status chan<- svc.Status,
+) (serviceSpecific bool, code uint32) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	ended := make(chan int, 1)

@@ -119,7 +119,12 @@ type Store interface {
 	// ChangeSecret replaces a person's secret if the stored secret still equals oldSecret, and returns
 	// ErrConcurrentChange otherwise. On success, it ends all of the person's sessions except the session identified by
 	// keepToken.
-	ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken TokenHash) (ended []StoredSession, err error)
+	ChangeSecret(
+		ctx context.Context,
+		person roster.PersonID,
+		oldSecret, secret string,
+		keepToken TokenHash,
+	) (ended []StoredSession, err error)
 	// RehashSecret replaces a person's secret if it still equals oldSecret, without ending sessions. Otherwise it
 	// returns ErrConcurrentChange.
 	RehashSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string) error

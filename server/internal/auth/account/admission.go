@@ -64,7 +64,11 @@ func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID
 		if !st.AdmissionBucket.takeToken(admissionCodeIssueRate, now) {
 			return newRateLimitError(st.AdmissionBucket.timeUntilNextToken(admissionCodeIssueRate, now), false)
 		}
-		st.Admission = extraPINAttemptsGrant{CodeDigest: sha256Hex(out.Code), Expires: out.Expires, AttemptsLeft: pinAttemptsPerAdmissionCode}
+		st.Admission = extraPINAttemptsGrant{
+			CodeDigest:   sha256Hex(out.Code),
+			Expires:      out.Expires,
+			AttemptsLeft: pinAttemptsPerAdmissionCode,
+		}
 		return nil
 	})
 	if err != nil {
@@ -83,7 +87,9 @@ func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt
 	}
 	err := s.updateState(ctx, attempt.person, func(st *accountSignInState) error {
 		pending := &st.Admission
-		if pending.CodeDigest != sha256Hex(input) || !s.now().Before(pending.Expires) || pending.Device.ID != "" && pending.Device != attempt.device {
+		if pending.CodeDigest != sha256Hex(input) ||
+			!s.now().Before(pending.Expires) ||
+			pending.Device.ID != "" && pending.Device != attempt.device {
 			return ErrInvalidCredentials
 		}
 		pending.Device = attempt.device

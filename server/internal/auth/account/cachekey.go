@@ -37,7 +37,11 @@ func (s *Service) CacheKey(ctx context.Context, session Session) (key []byte, er
 			key = st.CacheKeys[i].Key
 		}
 		st.deleteCacheKey(session.Device.ID)
-		st.CacheKeys = append(st.CacheKeys[max(len(st.CacheKeys)+1-maxKnownDevices, 0):], cacheKey{session.Device.ID, key, now.Add(protocol.CacheKeyTTL)})
+		st.CacheKeys = append(st.CacheKeys[max(len(st.CacheKeys)+1-maxKnownDevices, 0):], cacheKey{
+			session.Device.ID,
+			key,
+			now.Add(protocol.CacheKeyTTL),
+		})
 		return nil
 	})
 	return key, err

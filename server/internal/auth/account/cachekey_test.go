@@ -17,7 +17,10 @@ func TestCacheKeyLastsUntilItIsRevoked(t *testing.T) {
 			fx.advanceClock(protocol.CacheKeyTTL - time.Second)
 			return nil
 		}, true},
-		"expiry":    {func(fx *fixture, _ account.Session) error { fx.advanceClock(protocol.CacheKeyTTL); return nil }, false},
+		"expiry": {func(fx *fixture, _ account.Session) error {
+			fx.advanceClock(protocol.CacheKeyTTL)
+			return nil
+		}, false},
 		"a new PIN": {func(fx *fixture, _ account.Session) error { return fx.SetSecret(t.Context(), "p1", "738204") }, false},
 		"a reported loss": {func(fx *fixture, s account.Session) error {
 			_, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p1", s.ID)

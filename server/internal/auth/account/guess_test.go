@@ -225,7 +225,11 @@ func TestHashesOfAllRoomsAreBounded(t *testing.T) {
 	var wg sync.WaitGroup
 	for range limit {
 		fx := newFixture(t, "p1")
-		room := newFixtureWithStore(t, &blockingStore{fx.store, entered, proceed}, account.HashParams{MemoryKiB: 64, Iterations: 1, Threads: 1})
+		room := newFixtureWithStore(t, &blockingStore{fx.store, entered, proceed}, account.HashParams{
+			MemoryKiB:  64,
+			Iterations: 1,
+			Threads:    1,
+		})
 		wg.Go(func() {
 			if _, _, err := room.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); err != nil {
 				t.Errorf("SignIn: %v", err)
@@ -249,7 +253,13 @@ type secretChangingStore struct {
 	secrets []string
 }
 
-func (s *secretChangingStore) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int, now time.Time) ([]account.StoredSession, error) {
+func (s *secretChangingStore) AddSession(
+	ctx context.Context,
+	r account.StoredSession,
+	secret string,
+	limit int,
+	now time.Time,
+) ([]account.StoredSession, error) {
 	if len(s.secrets) > 0 {
 		if _, err := s.SetSecret(ctx, r.Person, s.secrets[0]); err != nil {
 			return nil, err

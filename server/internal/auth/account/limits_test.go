@@ -16,7 +16,11 @@ import (
 const tabletDeviceKey = "key-of-the-tablet"
 
 func (fx *fixture) trySignIn(person roster.PersonID, pin string, device protocol.Device, key string) error {
-	_, _, err := fx.SignInWithKey(fx.t.Context(), protocol.SignInRequest{Person: string(person), PIN: pin, Device: device, DeviceKey: key}, clientAddr)
+	_, _, err := fx.SignInWithKey(
+		fx.t.Context(),
+		protocol.SignInRequest{Person: string(person), PIN: pin, Device: device, DeviceKey: key},
+		clientAddr,
+	)
 	return err
 }
 
@@ -72,7 +76,13 @@ func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 }
 
 func TestAddressGuessLimitAppliesAcrossAccounts(t *testing.T) {
-	for format, want := range map[string]int{"10.0.0.1:%d": 200, "[::ffff:10.0.0.1]:%d": 200, "2001:db8:1:2::%x": 200, "2001:db8:1:%x::1": 400, "pipe%d": 200} {
+	for format, want := range map[string]int{
+		"10.0.0.1:%d":          200,
+		"[::ffff:10.0.0.1]:%d": 200,
+		"2001:db8:1:2::%x":     200,
+		"2001:db8:1:%x::1":     400,
+		"pipe%d":               200,
+	} {
 		fx := newFixture(t, "attacker")
 		checked := 0
 		for i := range 500 {

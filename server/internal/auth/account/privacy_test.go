@@ -33,7 +33,10 @@ func (brokenStore) Sessions(context.Context, roster.PersonID) ([]account.StoredS
 
 // Errors must not contain person IDs. Errors are written to the log, and a person ID can reveal the person's name.
 func TestErrorsContainNoPersonID(t *testing.T) {
-	s, err := account.New(account.Config{Store: brokenStore{sqlitetest.New(t).Accounts()}, Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
+	s, err := account.New(account.Config{
+		Store:  brokenStore{sqlitetest.New(t).Accounts()},
+		Params: account.HashParams{MemoryKiB: 64, Iterations: 1},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -58,7 +58,10 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pinResetTimeout)
 	defer cancel()
 	notice := protocol.PINReset{At: s.now().UTC().Truncate(time.Millisecond), SecretaryID: string(by.ID), Name: by.Name}
-	record := func(st *accountSignInState) error { st.addPINResetNotice(notice); return nil }
+	record := func(st *accountSignInState) error {
+		st.addPINResetNotice(notice)
+		return nil
+	}
 	// Write the notice first, so that a crash cannot leave a PIN reset without a notice.
 	err := s.updateState(ctx, person, record)
 	hadNone := errors.Is(err, ErrNoPINOrPassword)

@@ -62,7 +62,13 @@ const consoleResetTTL = time.Hour
 
 // completeSignIn applies the rules to a request whose PIN is correct, and starts the session. It checks the TOTP code
 // last, because a code is valid only once.
-func (s *Service) completeSignIn(ctx context.Context, req protocol.SignInRequest, rules SignInRules, st accountSignInState, storedHash string) (result SignInResult, err error) {
+func (s *Service) completeSignIn(
+	ctx context.Context,
+	req protocol.SignInRequest,
+	rules SignInRules,
+	st accountSignInState,
+	storedHash string,
+) (result SignInResult, err error) {
 	person := roster.PersonID(req.Person)
 	now := s.now()
 	if rules.Admit != nil {
@@ -142,7 +148,12 @@ func (s *Service) markOwnSecret(ctx context.Context, person roster.PersonID) err
 // CheckSecret checks the PIN of a person who is signed in with the given token. A wrong PIN counts towards the same
 // rate limits as in SignIn. The errors are ErrInvalidCredentials, *RateLimitError and those of an IdentityProvider.
 func (s *Service) CheckSecret(ctx context.Context, person roster.PersonID, req protocol.UnlockRequest, token string) error {
-	_, err := s.verifyPIN(ctx, signInAttempt{person: person, device: s.deviceOfSession(ctx, person, token), external: req.External}, req.PIN, func(*accountSignInState) {})
+	_, err := s.verifyPIN(
+		ctx,
+		signInAttempt{person: person, device: s.deviceOfSession(ctx, person, token), external: req.External},
+		req.PIN,
+		func(*accountSignInState) {},
+	)
 	return err
 }
 

@@ -123,7 +123,13 @@ func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
 	if p.MaxConcurrent > 0 {
 		h.slots = make(chan struct{}, p.MaxConcurrent)
 	}
-	h.dummyHash = argon2Hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes), key: make([]byte, argon2KeyBytes)}
+	h.dummyHash = argon2Hash{
+		memoryKiB:  p.MemoryKiB,
+		iterations: p.Iterations,
+		threads:    p.Threads,
+		salt:       make([]byte, saltBytes),
+		key:        make([]byte, argon2KeyBytes),
+	}
 	for _, b := range [][]byte{h.dummyHash.salt, h.dummyHash.key} {
 		if _, err := io.ReadFull(rand, b); err != nil {
 			return nil, fmt.Errorf("get random bytes: %w", err)
@@ -150,7 +156,12 @@ func (h *hasher) releaseSlot() { <-h.slots }
 // hashSecret hashes a normalised secret.
 func (h *hasher) hashSecret(ctx context.Context, secret string) (string, error) {
 	p := h.params
-	out := argon2Hash{memoryKiB: p.MemoryKiB, iterations: p.Iterations, threads: p.Threads, salt: make([]byte, saltBytes)}
+	out := argon2Hash{
+		memoryKiB:  p.MemoryKiB,
+		iterations: p.Iterations,
+		threads:    p.Threads,
+		salt:       make([]byte, saltBytes),
+	}
 	if _, err := io.ReadFull(h.rand, out.salt); err != nil {
 		return "", fmt.Errorf("get random bytes: %w", err)
 	}

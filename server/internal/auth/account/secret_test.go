@@ -77,7 +77,11 @@ func TestSecretHashing(t *testing.T) {
 	if h.needsRehash(read) {
 		t.Error("a new hash is outdated")
 	}
-	for _, p := range []HashParams{{MemoryKiB: 65, Iterations: 1}, {MemoryKiB: 64, Iterations: 2}, {MemoryKiB: 64, Iterations: 1, Threads: 2}} {
+	for _, p := range []HashParams{
+		{MemoryKiB: 65, Iterations: 1},
+		{MemoryKiB: 64, Iterations: 2},
+		{MemoryKiB: 64, Iterations: 1, Threads: 2},
+	} {
 		other, err := newHasher(p, rand.Reader)
 		if err != nil {
 			t.Fatal(err)
@@ -139,7 +143,11 @@ var testTime = time.Date(2026, 9, 14, 8, 0, 0, 0, time.UTC)
 func TestBlockedAddressStaysBlockedWhenTableIsFull(t *testing.T) {
 	th := newSignInRateLimiter()
 	from := func(i int, address string) error {
-		return th.countFailedGuess(signInAttempt{roster.PersonID(fmt.Sprint("p", i)), deviceIdentity{ID: fmt.Sprint("d", i)}, address, false}, accountGuessLimit, testTime)
+		return th.countFailedGuess(
+			signInAttempt{roster.PersonID(fmt.Sprint("p", i)), deviceIdentity{ID: fmt.Sprint("d", i)}, address, false},
+			accountGuessLimit,
+			testTime,
+		)
 	}
 	for i := 0; from(i, "192.168.1.20") == nil; i++ {
 	}

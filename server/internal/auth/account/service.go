@@ -69,8 +69,15 @@ type Service struct {
 
 // New returns a Service. It fails if the hash parameters are invalid or random bytes cannot be read.
 func New(c Config) (*Service, error) {
-	s := &Service{store: c.Store, now: c.Now, earliestFor: c.EarliestFor, rand: c.Rand, secretKey: c.SecretKey,
-		signInRateLimiter: newSignInRateLimiter(), cache: newSessionCache()}
+	s := &Service{
+		store:             c.Store,
+		now:               c.Now,
+		earliestFor:       c.EarliestFor,
+		rand:              c.Rand,
+		secretKey:         c.SecretKey,
+		signInRateLimiter: newSignInRateLimiter(),
+		cache:             newSessionCache(),
+	}
 	s.alerts.alertByPerson = map[roster.PersonID]guessingAlertTimes{}
 	if s.now == nil {
 		s.now = time.Now
@@ -203,7 +210,12 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 	if err != nil {
 		return err
 	}
-	stored, err := s.verifyPIN(ctx, signInAttempt{person: personIDOrEmptyIfInvalid(person), device: s.deviceOfSession(ctx, person, keepToken)}, oldSecret, func(*accountSignInState) {})
+	stored, err := s.verifyPIN(
+		ctx,
+		signInAttempt{person: personIDOrEmptyIfInvalid(person), device: s.deviceOfSession(ctx, person, keepToken)},
+		oldSecret,
+		func(*accountSignInState) {},
+	)
 	if err != nil {
 		return err
 	}
@@ -255,7 +267,13 @@ func (s *Service) deviceOfSession(ctx context.Context, person roster.PersonID, t
 }
 
 // SignIn is like SignInWithKey, for a device that has no device key.
-func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string, device protocol.Device, address string) (token string, _ Session, err error) {
+func (s *Service) SignIn(
+	ctx context.Context,
+	person roster.PersonID,
+	pin string,
+	device protocol.Device,
+	address string,
+) (token string, _ Session, err error) {
 	return s.SignInWithKey(ctx, protocol.SignInRequest{Person: string(person), PIN: pin, Device: device}, address)
 }
 
@@ -268,13 +286,23 @@ func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest,
 // SignInWithRules starts a session. address is the client's address, with or without a port. The errors are
 // ErrInvalidCredentials, *RateLimitError, ErrAdmissionCodeAccepted and ErrInvalidDevice. After a correct PIN, they are
 // also *StepError, *WeakSecretError and the error of rules.Admit.
-func (s *Service) SignInWithRules(ctx context.Context, req protocol.SignInRequest, address string, rules SignInRules) (SignInResult, error) {
+func (s *Service) SignInWithRules(
+	ctx context.Context,
+	req protocol.SignInRequest,
+	address string,
+	rules SignInRules,
+) (SignInResult, error) {
 	device, err := checkDevice(req.Device)
 	if err != nil || len(req.DeviceKey) > protocol.MaxPINBytes {
 		return SignInResult{}, ErrInvalidDevice
 	}
 	req.Device = device
-	a := signInAttempt{personIDOrEmptyIfInvalid(roster.PersonID(req.Person)), deviceIdentity{device.ID, DeviceKeyDigest(req.DeviceKey)}, cmp.Or(address, "unknown"), req.External}
+	a := signInAttempt{
+		personIDOrEmptyIfInvalid(roster.PersonID(req.Person)),
+		deviceIdentity{device.ID, DeviceKeyDigest(req.DeviceKey)},
+		cmp.Or(address, "unknown"),
+		req.External,
+	}
 	if err := s.redeemAdmissionCode(ctx, a, req.PIN); err != nil {
 		return SignInResult{}, err
 	}
@@ -354,7 +382,13 @@ func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pi
 
 // startSession creates a session if the person's secret still equals storedHash. Its ID starts with idPrefix, and it
 // lasts at most ttl.
-func (s *Service) startSession(ctx context.Context, person roster.PersonID, device protocol.Device, storedHash, idPrefix string, ttl time.Duration) (string, Session, error) {
+func (s *Service) startSession(
+	ctx context.Context,
+	person roster.PersonID,
+	device protocol.Device,
+	storedHash, idPrefix string,
+	ttl time.Duration,
+) (string, Session, error) {
 	var random [tokenBytes + sessionIDBytes]byte
 	if _, err := io.ReadFull(s.rand, random[:]); err != nil {
 		return "", Session{}, fmt.Errorf("get random bytes: %w", err)
@@ -365,8 +399,11 @@ func (s *Service) startSession(ctx context.Context, person roster.PersonID, devi
 		ttl = SharedDeviceSessionTTL
 	}
 	r := StoredSession{TokenHash: sha256.Sum256([]byte(token)), Session: Session{
-		ID:     idPrefix + base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
-		Person: person, Device: device, StartedAt: now, ExpiresAt: now.Add(ttl),
+		ID:        idPrefix + base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
+		Person:    person,
+		Device:    device,
+		StartedAt: now,
+		ExpiresAt: now.Add(ttl),
 	}}
 	_, _, evictions := s.cache.get(r.TokenHash)
 	ended, err := s.store.AddSession(ctx, r, storedHash, MaxSessionsPerPerson, s.earliestFor(time.Time{}))

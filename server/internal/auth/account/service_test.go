@@ -197,7 +197,9 @@ func (fx *fixture) checkPendingWipe(token, want string) {
 	fx.t.Helper()
 	_, err := fx.Authenticate(fx.t.Context(), token)
 	var ended *account.SessionRevokedError
-	if !errors.Is(err, account.ErrNoSession) || errors.As(err, &ended) != (want != "") || ended != nil && ended.Session.PendingWipe != want {
+	if !errors.Is(err, account.ErrNoSession) ||
+		errors.As(err, &ended) != (want != "") ||
+		ended != nil && ended.Session.PendingWipe != want {
 		fx.t.Errorf("Authenticate() error = %v, want wipe order %q", err, want)
 	}
 }
@@ -360,7 +362,13 @@ func TestDeviceAndPersonIDsAreValidated(t *testing.T) {
 			t.Errorf("%+.50v: %v, want ErrInvalidDevice", d, err)
 		}
 	}
-	token, s, err := fx.SignIn(t.Context(), "p1", goodPIN, protocol.Device{ID: strings.Repeat("a", 64), Name: " e\u0302\u0301\u202e \n" + strings.Repeat("ế", 78)}, clientAddr)
+	token, s, err := fx.SignIn(
+		t.Context(),
+		"p1",
+		goodPIN,
+		protocol.Device{ID: strings.Repeat("a", 64), Name: " e\u0302\u0301\u202e \n" + strings.Repeat("ế", 78)},
+		clientAddr,
+	)
 	if err != nil || s.Device.Name != "ế "+strings.Repeat("ế", 78) {
 		t.Errorf("%+v, %v", s, err)
 	}

@@ -106,8 +106,12 @@ type signInRateLimiter struct {
 }
 
 func newSignInRateLimiter() *signInRateLimiter {
-	return &signInRateLimiter{backoffs: map[personAndDevice]signInFailureHistory{}, bucketByDevice: map[deviceIdentity]tokenBucket{}, bucketByNetwork: map[netip.Prefix]tokenBucket{},
-		bucketByUnknownAccount: map[roster.PersonID]tokenBucket{}}
+	return &signInRateLimiter{
+		backoffs:               map[personAndDevice]signInFailureHistory{},
+		bucketByDevice:         map[deviceIdentity]tokenBucket{},
+		bucketByNetwork:        map[netip.Prefix]tokenBucket{},
+		bucketByUnknownAccount: map[roster.PersonID]tokenBucket{},
+	}
 }
 
 // checkRateLimits returns a *RateLimitError if the attempt must wait. It does not count the attempt.
@@ -173,7 +177,9 @@ func (t *signInRateLimiter) countFailedGuess(attempt signInAttempt, budget guess
 	if now.Sub(b.lastFailureAt) > backoffExpiry {
 		b.failures = 0
 	}
-	putInBoundedMap(t.backoffs, key, signInFailureHistory{b.failures + 1, now}, func(b signInFailureHistory) int64 { return b.lastFailureAt.UnixMilli() })
+	putInBoundedMap(t.backoffs, key, signInFailureHistory{b.failures + 1, now}, func(b signInFailureHistory) int64 {
+		return b.lastFailureAt.UnixMilli()
+	})
 	if attempt.isLimitedByDeviceAndAddress(budget) {
 		takeTokenFor(t.bucketByDevice, attempt.device, deviceGuessRate, now)
 		for network, r := range networkRateLimitsForAddress(attempt.address) {
@@ -266,5 +272,8 @@ func networkRateLimitsForAddress(address string) map[netip.Prefix]tokenBucketRat
 	if ip.Is4() {
 		return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 32): addressGuessRate}
 	}
-	return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 64).Masked(): addressGuessRate, netip.PrefixFrom(ip, 48).Masked(): guessRatePerIPv6Prefix48}
+	return map[netip.Prefix]tokenBucketRate{
+		netip.PrefixFrom(ip, 64).Masked(): addressGuessRate,
+		netip.PrefixFrom(ip, 48).Masked(): guessRatePerIPv6Prefix48,
+	}
 }

@@ -30,7 +30,8 @@ var totpGuessRate = tokenBucketRate{5, 15 * time.Minute}
 
 // totpState is an account's second factor.
 type totpState struct {
-	Secret          []byte      `json:"secret,omitempty"`         // base32, encrypted with the secret key; nil until the person has confirmed it with a code
+	// base32, encrypted with the secret key; nil until the person has confirmed it with a code
+	Secret          []byte      `json:"secret,omitempty"`
 	PendingSecret   []byte      `json:"pending_secret,omitempty"` // offered, but not yet confirmed
 	LastStep        uint64      `json:"last_step,omitempty"`      // of the last accepted code, which is not accepted again
 	RecoveryDigests []string    `json:"recovery_digests,omitempty"`
@@ -39,9 +40,18 @@ type totpState struct {
 
 // checkSecondFactor consumes a TOTP code or a recovery code. If the account has no second factor, a call without a
 // code offers a new secret, and a call with a matching code confirms it and returns the recovery codes.
-func (s *Service) checkSecondFactor(ctx context.Context, person roster.PersonID, code string, rules SignInRules) (recoveryCodes []string, err error) {
+func (s *Service) checkSecondFactor(
+	ctx context.Context,
+	person roster.PersonID,
+	code string,
+	rules SignInRules,
+) (recoveryCodes []string, err error) {
 	// A colon separates the two names in the URI.
-	offer, err := totp.Generate(totp.GenerateOpts{Issuer: strings.ReplaceAll(rules.Issuer, ":", " "), AccountName: strings.ReplaceAll(rules.AccountName, ":", " "), Rand: s.rand})
+	offer, err := totp.Generate(totp.GenerateOpts{
+		Issuer:      strings.ReplaceAll(rules.Issuer, ":", " "),
+		AccountName: strings.ReplaceAll(rules.AccountName, ":", " "),
+		Rand:        s.rand,
+	})
 	if err != nil {
 		return nil, fmt.Errorf("create a TOTP secret: %w", err)
 	}

@@ -20,7 +20,12 @@ const undoFailedGuessTimeout = 10 * time.Second
 //
 // The attempt is stored as a failure before the PIN is compared, so concurrent requests and crashes give no extra
 // guesses. If the PIN is right, one write undoes that failure and applies onSuccess to the account's state.
-func (s *Service) verifyPIN(ctx context.Context, attempt signInAttempt, pin string, onSuccess func(*accountSignInState)) (storedHash string, err error) {
+func (s *Service) verifyPIN(
+	ctx context.Context,
+	attempt signInAttempt,
+	pin string,
+	onSuccess func(*accountSignInState),
+) (storedHash string, err error) {
 	var c tokensUsedByGuess
 	err = s.updateState(ctx, attempt.person, func(st *accountSignInState) (err error) {
 		if c, err = st.countFailedGuess(attempt.device, s.now()); err != nil {

@@ -59,7 +59,10 @@ func normaliseAndValidate(secret string) (string, error) {
 		return "", &WeakSecretError{TooLong}
 	case n < minPINDigits || n < minPasswordRunes && IsPassword(out):
 		return "", &WeakSecretError{TooShort}
-	case commonPINsAndPasswords[strings.ToLower(out)] || hasConstantStep([]rune(out), 1) || hasConstantStep([]rune(out), -1) || isRepeatedPattern([]rune(out)):
+	case commonPINsAndPasswords[strings.ToLower(out)] ||
+		hasConstantStep([]rune(out), 1) ||
+		hasConstantStep([]rune(out), -1) ||
+		isRepeatedPattern([]rune(out)):
 		return "", &WeakSecretError{TooCommon}
 	case security.IsDate(out):
 		return "", &WeakSecretError{IsDate}

@@ -198,7 +198,13 @@ func (s *Service) Authenticate(ctx context.Context, keyText string) (Caller, err
 	defer s.mu.Unlock()
 	for _, a := range s.accountByID {
 		if subtle.ConstantTimeCompare(a.HashByKeyID[keyID], hash[:]) == 1 {
-			return Caller{AccountID: a.ID, Name: a.Name, KeyID: keyID, Owner: roster.PersonID(a.Owner), Scopes: a.Scopes}, s.useKey(ctx, a, keyID)
+			return Caller{
+				AccountID: a.ID,
+				Name:      a.Name,
+				KeyID:     keyID,
+				Owner:     roster.PersonID(a.Owner),
+				Scopes:    a.Scopes,
+			}, s.useKey(ctx, a, keyID)
 		}
 	}
 	return Caller{}, ErrUnknownKey
@@ -242,7 +248,12 @@ func (a storedAccount) withEditableKey(id string) (storedAccount, *protocol.APIK
 func (s *Service) store(ctx context.Context, a storedAccount) error {
 	data, err := json.Marshal(a)
 	if err == nil {
-		err = s.kv.Put(context.WithoutCancel(ctx), kvstore.File{Name: storagePrefix + a.ID, By: a.Owner, At: s.now(), Data: data})
+		err = s.kv.Put(context.WithoutCancel(ctx), kvstore.File{
+			Name: storagePrefix + a.ID,
+			By:   a.Owner,
+			At:   s.now(),
+			Data: data,
+		})
 	}
 	if err == nil {
 		s.accountByID[a.ID] = a

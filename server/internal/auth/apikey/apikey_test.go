@@ -61,7 +61,12 @@ func TestSaveChecksSettingsAndLimit(t *testing.T) {
 	wantRefusal(t, s.Save(ctx, "a/b", settings, "owner"), protocol.CodeInvalid, "account")
 	wantRefusal(t, s.Save(ctx, "b", protocol.ServiceAccountSettings{Scopes: settings.Scopes}, "owner"), protocol.CodeInvalid, "name")
 	for _, scopes := range [][]protocol.Scope{nil, {"admin"}, {protocol.ScopeTasksRead, "admin"}} {
-		wantRefusal(t, s.Save(ctx, "b", protocol.ServiceAccountSettings{Name: "b", Scopes: scopes}, "owner"), protocol.CodeInvalid, "scopes")
+		wantRefusal(
+			t,
+			s.Save(ctx, "b", protocol.ServiceAccountSettings{Name: "b", Scopes: scopes}, "owner"),
+			protocol.CodeInvalid,
+			"scopes",
+		)
 	}
 	var err error
 	for i := range protocol.MaxServiceAccounts {

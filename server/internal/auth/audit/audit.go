@@ -79,9 +79,15 @@ type Log struct {
 // New returns a Log.
 func New(store Store, now func() time.Time) *Log {
 	return &Log{
-		NameOf: func(string) string { return "" }, Logger: slog.New(slog.DiscardHandler), OnAlert: func() {},
-		store: store, now: now, writeLock: make(chan struct{}, 1),
-		groups: map[similarEntryKey]*similarEntryCounter{}, repeatUntil: map[RepeatKey]time.Time{}, bulk: bulkDetector{},
+		NameOf:      func(string) string { return "" },
+		Logger:      slog.New(slog.DiscardHandler),
+		OnAlert:     func() {},
+		store:       store,
+		now:         now,
+		writeLock:   make(chan struct{}, 1),
+		groups:      map[similarEntryKey]*similarEntryCounter{},
+		repeatUntil: map[RepeatKey]time.Time{},
+		bulk:        bulkDetector{},
 	}
 }
 
@@ -165,7 +171,12 @@ func (l *Log) WriteQueue(ctx context.Context) error {
 		l.mu.Lock()
 		l.queue = l.queue[n:]
 		if l.lostCount > 0 {
-			lost := protocol.AuditRecord{At: l.timestamp(), What: protocol.AuditRecordsLost, Category: protocol.AuditAlerts, Times: l.lostCount}
+			lost := protocol.AuditRecord{
+				At:       l.timestamp(),
+				What:     protocol.AuditRecordsLost,
+				Category: protocol.AuditAlerts,
+				Times:    l.lostCount,
+			}
 			l.lostCount = 0
 			l.addToQueue(lost)
 		}

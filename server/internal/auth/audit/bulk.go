@@ -66,8 +66,15 @@ func (d bulkDetector) observe(r protocol.AuditRecord) (alert protocol.AuditRecor
 	c.lastAlert = r.At
 	clear(c.timeByFile)
 	return protocol.AuditRecord{
-		At: r.At, What: protocol.AuditBulkDownload, Category: protocol.AuditAlerts, Person: r.Person, Name: r.Name,
-		Device: r.Device, Address: r.Address, From: r.From, Detail: strconv.Itoa(key.limit),
+		At:       r.At,
+		What:     protocol.AuditBulkDownload,
+		Category: protocol.AuditAlerts,
+		Person:   r.Person,
+		Name:     r.Name,
+		Device:   r.Device,
+		Address:  r.Address,
+		From:     r.From,
+		Detail:   strconv.Itoa(key.limit),
 	}, true
 }
 

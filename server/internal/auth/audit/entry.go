@@ -33,17 +33,33 @@ type Entry struct {
 const maxFieldRunes = 2000
 
 var categoryByAction = map[string]protocol.AuditCategory{
-	protocol.AuditUploaded: protocol.AuditDocuments, protocol.AuditAttached: protocol.AuditDocuments, protocol.AuditDetached: protocol.AuditDocuments,
-	protocol.AuditOpened: protocol.AuditDocuments, protocol.AuditDownloaded: protocol.AuditDocuments, protocol.AuditExported: protocol.AuditDocuments,
-	protocol.AuditIncluded: protocol.AuditDocuments, protocol.AuditPrinted: protocol.AuditDocuments, protocol.AuditMailed: protocol.AuditDocuments,
-	protocol.AuditExcerptShown: protocol.AuditDocuments, protocol.AuditDelivered: protocol.AuditDelivery,
-	protocol.AuditCertificateBound: protocol.AuditRights, protocol.AuditCertificateUnbound: protocol.AuditRights,
-	protocol.AuditRightGranted: protocol.AuditRights, protocol.AuditRightRevoked: protocol.AuditRights,
-	protocol.AuditPersonAdded: protocol.AuditRights, protocol.AuditPersonRemoved: protocol.AuditRights,
-	protocol.AuditParticipantSet: protocol.AuditRights, protocol.AuditParticipantRemoved: protocol.AuditRights, protocol.AuditAudienceSet: protocol.AuditRights,
-	protocol.AuditPersonLocked: protocol.AuditRights, protocol.AuditPersonUnlocked: protocol.AuditRights, protocol.AuditItemRestricted: protocol.AuditRights,
-	protocol.AuditLogRead: protocol.AuditLogAccess, protocol.AuditLogExported: protocol.AuditLogAccess, protocol.AuditLogPruned: protocol.AuditLogAccess,
-	protocol.AuditBulkDownload: protocol.AuditAlerts,
+	protocol.AuditUploaded:           protocol.AuditDocuments,
+	protocol.AuditAttached:           protocol.AuditDocuments,
+	protocol.AuditDetached:           protocol.AuditDocuments,
+	protocol.AuditOpened:             protocol.AuditDocuments,
+	protocol.AuditDownloaded:         protocol.AuditDocuments,
+	protocol.AuditExported:           protocol.AuditDocuments,
+	protocol.AuditIncluded:           protocol.AuditDocuments,
+	protocol.AuditPrinted:            protocol.AuditDocuments,
+	protocol.AuditMailed:             protocol.AuditDocuments,
+	protocol.AuditExcerptShown:       protocol.AuditDocuments,
+	protocol.AuditDelivered:          protocol.AuditDelivery,
+	protocol.AuditCertificateBound:   protocol.AuditRights,
+	protocol.AuditCertificateUnbound: protocol.AuditRights,
+	protocol.AuditRightGranted:       protocol.AuditRights,
+	protocol.AuditRightRevoked:       protocol.AuditRights,
+	protocol.AuditPersonAdded:        protocol.AuditRights,
+	protocol.AuditPersonRemoved:      protocol.AuditRights,
+	protocol.AuditParticipantSet:     protocol.AuditRights,
+	protocol.AuditParticipantRemoved: protocol.AuditRights,
+	protocol.AuditAudienceSet:        protocol.AuditRights,
+	protocol.AuditPersonLocked:       protocol.AuditRights,
+	protocol.AuditPersonUnlocked:     protocol.AuditRights,
+	protocol.AuditItemRestricted:     protocol.AuditRights,
+	protocol.AuditLogRead:            protocol.AuditLogAccess,
+	protocol.AuditLogExported:        protocol.AuditLogAccess,
+	protocol.AuditLogPruned:          protocol.AuditLogAccess,
+	protocol.AuditBulkDownload:       protocol.AuditAlerts,
 }
 
 // Source describes the origin of a request. Only the request's goroutine may set its fields.
@@ -89,10 +105,17 @@ func (l *Log) newRecord(ctx context.Context, e Entry) protocol.AuditRecord {
 	source := SourceOf(ctx)
 	source.recorded.Store(true)
 	r := protocol.AuditRecord{
-		At: l.timestamp(), What: e.Action, Category: cmp.Or(e.Category, categoryByAction[e.Action], protocol.AuditSettings),
-		Person: cmp.Or(e.Account, source.Account), Unencrypted: source.Unencrypted,
-		Object: cleanField(e.Object), Title: cleanField(e.Title), Meeting: cleanField(e.Meeting), Detail: cleanField(e.Detail),
-		ReportID: e.ReportID, DeviceTime: e.DeviceTime,
+		At:          l.timestamp(),
+		What:        e.Action,
+		Category:    cmp.Or(e.Category, categoryByAction[e.Action], protocol.AuditSettings),
+		Person:      cmp.Or(e.Account, source.Account),
+		Unencrypted: source.Unencrypted,
+		Object:      cleanField(e.Object),
+		Title:       cleanField(e.Title),
+		Meeting:     cleanField(e.Meeting),
+		Detail:      cleanField(e.Detail),
+		ReportID:    e.ReportID,
+		DeviceTime:  e.DeviceTime,
 	}
 	if r.Person == source.Account {
 		r.Name = source.Name
@@ -116,7 +139,10 @@ func cleanField(s string) string {
 
 // SearchText returns the text of a record that Query.Text is compared with.
 func SearchText(r protocol.AuditRecord) string {
-	return text.LowerWithoutAccents(strings.Join([]string{r.Name, r.By, r.Address, r.Device.Name, r.Object, r.Title, r.Meeting, r.Detail}, " "))
+	return text.LowerWithoutAccents(strings.Join(
+		[]string{r.Name, r.By, r.Address, r.Device.Name, r.Object, r.Title, r.Meeting, r.Detail},
+		" ",
+	))
 }
 
 // SearchWords returns the words of q.Text in the form of SearchText.

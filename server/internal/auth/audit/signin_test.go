@@ -67,8 +67,15 @@ func TestGuessingDoesNotFillTheLog(t *testing.T) {
 func TestKindsOfAddresses(t *testing.T) {
 	fx := newFixture(t)
 	for from, want := range map[string]string{
-		"127.0.0.1:4000": protocol.SignInFromServer, "[::1]:4000": protocol.SignInFromServer, "192.168.1.20:4000": protocol.SignInFromLocalNetwork, "[fe80::1%eth0]:4000": protocol.SignInFromLocalNetwork,
-		"[::ffff:10.0.0.9]:4000": protocol.SignInFromLocalNetwork, "[fd00::7]:4000": protocol.SignInFromLocalNetwork, "203.0.113.9:4000": protocol.SignInFromOutside, "": "", "pipe": "",
+		"127.0.0.1:4000":         protocol.SignInFromServer,
+		"[::1]:4000":             protocol.SignInFromServer,
+		"192.168.1.20:4000":      protocol.SignInFromLocalNetwork,
+		"[fe80::1%eth0]:4000":    protocol.SignInFromLocalNetwork,
+		"[::ffff:10.0.0.9]:4000": protocol.SignInFromLocalNetwork,
+		"[fd00::7]:4000":         protocol.SignInFromLocalNetwork,
+		"203.0.113.9:4000":       protocol.SignInFromOutside,
+		"":                       "",
+		"pipe":                   "",
 	} {
 		if err := fx.log.RecordSignIn(t.Context(), protocol.SignInRecord{What: protocol.SignedIn}, from); err != nil {
 			t.Fatal(err)

@@ -109,7 +109,14 @@ func (l *List) HasApprovedKey(digest string) bool { return l.current.Load().appr
 func (l *List) All() []protocol.DeviceApproval {
 	var pending, approved []protocol.DeviceApproval
 	for _, e := range slices.Backward(l.current.Load().entries) {
-		a := protocol.DeviceApproval{ID: e.approvalID(), Code: e.Code(), Name: e.Name, Person: e.Person, Since: e.Since, Approved: e.Approved}
+		a := protocol.DeviceApproval{
+			ID:       e.approvalID(),
+			Code:     e.Code(),
+			Name:     e.Name,
+			Person:   e.Person,
+			Since:    e.Since,
+			Approved: e.Approved,
+		}
 		if e.Approved {
 			approved = append(approved, a)
 		} else {

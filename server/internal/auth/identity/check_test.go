@@ -16,8 +16,13 @@ import (
 )
 
 func pinnedOIDCSettings(r room, s *httptest.Server, path string) protocol.IdentitySettings {
-	return protocol.IdentitySettings{OIDC: protocol.OIDCSettings{Issuer: s.URL + path, ClientID: "room", ClientSecret: "x", RoomURL: r.URL,
-		Certificate: fmt.Sprintf("%x", sha256.Sum256(s.Certificate().Raw))}}
+	return protocol.IdentitySettings{OIDC: protocol.OIDCSettings{
+		Issuer:       s.URL + path,
+		ClientID:     "room",
+		ClientSecret: "x",
+		RoomURL:      r.URL,
+		Certificate:  fmt.Sprintf("%x", sha256.Sum256(s.Certificate().Raw)),
+	}}
 }
 
 func TestChecksDoNotQuoteOtherServices(t *testing.T) { // [G22]
@@ -36,7 +41,12 @@ func TestChecksDoNotQuoteOtherServices(t *testing.T) { // [G22]
 			t.Errorf("%s: %+v", path, got)
 		}
 	}
-	ldap := protocol.LDAPSettings{URL: strings.Replace(other.URL, "https://127.0.0.1", "ldaps://localhost", 1), User: "u", Password: "p", BaseDN: "dc=vn"}
+	ldap := protocol.LDAPSettings{
+		URL:      strings.Replace(other.URL, "https://127.0.0.1", "ldaps://localhost", 1),
+		User:     "u",
+		Password: "p",
+		BaseDN:   "dc=vn",
+	}
 	got := r.provider("PUT", "", protocol.IdentitySettings{LDAP: ldap}).LDAPCheck
 	if got.Problem != protocol.IdentityUntrusted || strings.Contains(got.Detail, "example.com") {
 		t.Errorf("a certificate for example.com: %+v", got)

@@ -81,10 +81,22 @@ func startGlewlwyd(t *testing.T) *client {
 	admin := newClient(t, proxy.URL+"/api")
 	admin.call("POST", "/auth/", object{"username": "admin", "password": "password"}, nil)
 	admin.call("POST", "/mod/plugin/", object{"module": "oidc", "name": "oidc", "parameters": object{
-		"iss": admin.base + "/oidc", "jwt-type": "ecdsa", "jwt-key-size": "256", "jwks-show": true, "subject-type": "public",
-		"key": string(pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: private})), "cert": string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: public})),
-		"access-token-duration": 3600, "refresh-token-duration": 3600, "code-duration": 600, "auth-type-code-enabled": true, "auth-type-refresh-enabled": true,
-		"pkce-allowed": true, "pkce-required": true, "email-claim": "mandatory", "allowed-scope": []string{"openid", "email"},
+		"iss":                       admin.base + "/oidc",
+		"jwt-type":                  "ecdsa",
+		"jwt-key-size":              "256",
+		"jwks-show":                 true,
+		"subject-type":              "public",
+		"key":                       string(pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: private})),
+		"cert":                      string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: public})),
+		"access-token-duration":     3600,
+		"refresh-token-duration":    3600,
+		"code-duration":             600,
+		"auth-type-code-enabled":    true,
+		"auth-type-refresh-enabled": true,
+		"pkce-allowed":              true,
+		"pkce-required":             true,
+		"email-claim":               "mandatory",
+		"allowed-scope":             []string{"openid", "email"},
 	}}, nil)
 	admin.call("POST", "/scope/", object{"name": "email", "password_required": true}, nil)
 	return admin
@@ -93,11 +105,37 @@ func startGlewlwyd(t *testing.T) *client {
 func TestSignInWithGlewlwyd(t *testing.T) { // [G21]
 	admin := startGlewlwyd(t)
 	r := newRoom(t)
-	admin.call("POST", "/client/", object{"client_id": "room", "client_secret": "secret", "confidential": true, "enabled": true, "scope": []string{},
-		"redirect_uri": []string{r.URL + protocol.OIDCCallbackPath}, "authorization_type": []string{"code", "refresh_token"}, "token_endpoint_auth_method": []string{"client_secret_basic"}}, nil)
-	admin.call("POST", "/user/", object{"username": "tuong", "email": chairMail, "password": "Thu-nghiem-1", "enabled": true, "scope": []string{"openid", "email", "g_profile"}}, nil)
+	admin.call(
+		"POST",
+		"/client/",
+		object{
+			"client_id":                  "room",
+			"client_secret":              "secret",
+			"confidential":               true,
+			"enabled":                    true,
+			"scope":                      []string{},
+			"redirect_uri":               []string{r.URL + protocol.OIDCCallbackPath},
+			"authorization_type":         []string{"code", "refresh_token"},
+			"token_endpoint_auth_method": []string{"client_secret_basic"},
+		},
+		nil,
+	)
+	admin.call(
+		"POST",
+		"/user/",
+		object{
+			"username": "tuong",
+			"email":    chairMail,
+			"password": "Thu-nghiem-1",
+			"enabled":  true,
+			"scope":    []string{"openid", "email", "g_profile"},
+		},
+		nil,
+	)
 	r.call("PUT", "/v1/people/chair/contact", roster.Contact{Mail: chairMail}, nil)
-	state := r.configure(protocol.IdentitySettings{OIDC: protocol.OIDCSettings{Issuer: admin.base + "/oidc", ClientID: "room", ClientSecret: "secret", RoomURL: r.URL}})
+	state := r.configure(protocol.IdentitySettings{
+		OIDC: protocol.OIDCSettings{Issuer: admin.base + "/oidc", ClientID: "room", ClientSecret: "secret", RoomURL: r.URL},
+	})
 
 	// visit does what the scripts of Glewlwyd's login page do.
 	visit := func() (page string) {

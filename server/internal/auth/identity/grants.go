@@ -126,8 +126,13 @@ func (s *Service) endSession(ctx context.Context, session account.Session) error
 	} else if err != nil {
 		return unlessGuest(err)
 	}
-	return s.config.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.SignedOut, Person: string(session.Person),
-		Name: s.config.Roster.State().People[session.Person].Name, Device: session.Device, By: "OpenID Connect"}, "")
+	return s.config.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{
+		What:   protocol.SignedOut,
+		Person: string(session.Person),
+		Name:   s.config.Roster.State().People[session.Person].Name,
+		Device: session.Device,
+		By:     "OpenID Connect",
+	}, "")
 }
 
 // refresh returns the refresh token to use next time. It tries both ways to send the client's secret itself, because

@@ -110,10 +110,17 @@ func TestRefusedTokenInterruptsNoSitting(t *testing.T) { // [G26]
 	run := func(c *client, command meeting.Command) {
 		body, err := meeting.EncodeCommand(command)
 		must(t, err)
-		c.call("POST", "/v1/meetings/m/commands", protocol.CommandRequest{Client: "c", Command: command.Kind()[len(command.Kind())-3:], Body: body}, nil)
+		c.call(
+			"POST",
+			"/v1/meetings/m/commands",
+			protocol.CommandRequest{Client: "c", Command: command.Kind()[len(command.Kind())-3:], Body: body},
+			nil,
+		)
 	}
 	run(r.client, meeting.Create{Description: meeting.Description{Title: "Họp", Starts: r.Now()}})
-	run(r.client, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	run(r.client, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}},
+	})
 	run(r.client, meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	run(r.client, meeting.Publish{})
 	run(device, meeting.OpenSitting{})

@@ -99,8 +99,13 @@ type Service struct {
 
 // Open loads the settings and the links, and registers the Service with c.Accounts. It contacts no provider.
 func Open(ctx context.Context, c Config) (*Service, error) {
-	s := &Service{config: c, openDirectory: newLDAPDirectory, links: map[roster.PersonID]link{}, grants: map[roster.PersonID]grant{},
-		onLocked: func(roster.PersonID) {}}
+	s := &Service{
+		config:        c,
+		openDirectory: newLDAPDirectory,
+		links:         map[roster.PersonID]link{},
+		grants:        map[roster.PersonID]grant{},
+		onLocked:      func(roster.PersonID) {},
+	}
 	links, err := kvstore.LoadJSON[link](ctx, c.KV, linkKeyPrefix)
 	if err != nil {
 		return nil, fmt.Errorf("load the links to the identity provider: %w", err)
@@ -160,7 +165,12 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.IdentitySettings
 		return err
 	}
 	detail := fmt.Sprintf("ldap=%s base=%s group=%s oidc=%s", in.LDAP.URL, in.LDAP.BaseDN, in.LDAP.Group, in.OIDC.Issuer)
-	err = s.config.AuditLog.Record(ctx, audit.Entry{Action: protocol.AuditSettingChanged, Account: string(by), Object: "/v1/identity-provider", Detail: detail})
+	err = s.config.AuditLog.Record(ctx, audit.Entry{
+		Action:  protocol.AuditSettingChanged,
+		Account: string(by),
+		Object:  "/v1/identity-provider",
+		Detail:  detail,
+	})
 	if err != nil {
 		return err
 	}

@@ -54,8 +54,10 @@ var (
 	errBadResponse            = errors.New("unusable response")
 )
 
-var entryAttributes = []string{"objectGUID", "entryUUID", "sAMAccountName", "uid", "displayName", "cn", "title", "department", "mail", "mobile",
-	"userAccountControl", "accountExpires", "pwdAccountLockedTime", "nsAccountLock"}
+var entryAttributes = []string{
+	"objectGUID", "entryUUID", "sAMAccountName", "uid", "displayName", "cn", "title", "department", "mail", "mobile",
+	"userAccountControl", "accountExpires", "pwdAccountLockedTime", "nsAccountLock",
+}
 
 // ldapDirectory implements directory. Each call uses a new connection, so no state outlives an outage.
 type ldapDirectory struct {
@@ -102,7 +104,11 @@ func (d *ldapDirectory) withSession(ctx context.Context, use func(*ldapSession) 
 	} else if err != nil {
 		return redactLDAPError(err)
 	}
-	root, err := conn.Search(&ldap.SearchRequest{Scope: ldap.ScopeBaseObject, Filter: "(objectClass=*)", Attributes: []string{"supportedCapabilities"}})
+	root, err := conn.Search(&ldap.SearchRequest{
+		Scope:      ldap.ScopeBaseObject,
+		Filter:     "(objectClass=*)",
+		Attributes: []string{"supportedCapabilities"},
+	})
 	if err != nil {
 		return err
 	}
@@ -156,7 +162,13 @@ func (s *ldapSession) search(filter string) (found []*ldap.Entry, err error) {
 		filter += "(" + memberOf + "=" + ldap.EscapeFilter(s.settings.Group) + ")"
 	}
 	paging := ldap.NewControlPaging(searchPageSize)
-	request := &ldap.SearchRequest{BaseDN: s.settings.BaseDN, Scope: ldap.ScopeWholeSubtree, Filter: "(&" + class + filter + ")", Attributes: entryAttributes, Controls: []ldap.Control{paging}}
+	request := &ldap.SearchRequest{
+		BaseDN:     s.settings.BaseDN,
+		Scope:      ldap.ScopeWholeSubtree,
+		Filter:     "(&" + class + filter + ")",
+		Attributes: entryAttributes,
+		Controls:   []ldap.Control{paging},
+	}
 	for {
 		page, err := s.Search(request)
 		if refusal, ok := errors.AsType[*ldap.Error](err); ok && refusal.ResultCode != ldap.ErrorNetwork {
@@ -224,7 +236,13 @@ func (d *ldapDirectory) checkPassword(ctx context.Context, id, password string, 
 
 // isVerdict reports whether a bind failed because the server refused the user, rather than because of an outage.
 func isVerdict(err error) bool {
-	return ldap.IsErrorAnyOf(err, ldap.LDAPResultInvalidCredentials, ldap.LDAPResultInappropriateAuthentication, ldap.LDAPResultConstraintViolation, ldap.LDAPResultUnwillingToPerform)
+	return ldap.IsErrorAnyOf(
+		err,
+		ldap.LDAPResultInvalidCredentials,
+		ldap.LDAPResultInappropriateAuthentication,
+		ldap.LDAPResultConstraintViolation,
+		ldap.LDAPResultUnwillingToPerform,
+	)
 }
 
 // parseEntry converts an entry. Text that the roster would refuse is dropped, so that the account can still be disabled.
@@ -238,9 +256,11 @@ func parseEntry(e *ldap.Entry, baseDN string, now time.Time) entry {
 		return ""
 	}
 	out := entry{DirectoryAccount: protocol.DirectoryAccount{
-		ID:    cmp.Or(hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), line(text.MaxID, "entryUUID")),
-		Login: line(roster.MaxName, "sAMAccountName", "uid"), Name: line(roster.MaxName, "displayName", "cn", "sAMAccountName", "uid"),
-		Position: line(roster.MaxPosition, "title"), Disabled: isDisabled(e, now),
+		ID:       cmp.Or(hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), line(text.MaxID, "entryUUID")),
+		Login:    line(roster.MaxName, "sAMAccountName", "uid"),
+		Name:     line(roster.MaxName, "displayName", "cn", "sAMAccountName", "uid"),
+		Position: line(roster.MaxPosition, "title"),
+		Disabled: isDisabled(e, now),
 	}}
 	if department := line(org.MaxText, "department"); department != "" {
 		out.UnitPath = []string{department}

@@ -39,7 +39,12 @@ func (s *Service) Status(ctx context.Context) (protocol.IdentityProvider, error)
 }
 
 // listAccounts returns the directory's accounts, and a row for each link that none of them has.
-func listAccounts(entries []entry, links map[roster.PersonID]link, state roster.State, contacts map[roster.PersonID]roster.Contact) (out []protocol.DirectoryAccount) {
+func listAccounts(
+	entries []entry,
+	links map[roster.PersonID]link,
+	state roster.State,
+	contacts map[roster.PersonID]roster.Contact,
+) (out []protocol.DirectoryAccount) {
 	personByAccount := map[string]roster.PersonID{}
 	unlinkedByMail := map[string][]roster.Person{}
 	matcher := roster.NewMatcher(state.Org, state.SortedPeople())
@@ -70,7 +75,13 @@ func listAccounts(entries []entry, links map[roster.PersonID]link, state roster.
 	}
 	for person, l := range links {
 		if p, ok := state.People[person]; ok {
-			out = append(out, protocol.DirectoryAccount{ID: cmp.Or(l.Account, string(person)), Login: l.Login, Name: p.Name, Person: person, Disabled: l.Locked})
+			out = append(out, protocol.DirectoryAccount{
+				ID:       cmp.Or(l.Account, string(person)),
+				Login:    l.Login,
+				Name:     p.Name,
+				Person:   person,
+				Disabled: l.Locked,
+			})
 		}
 	}
 	text.SortPeople(out, func(a protocol.DirectoryAccount) (int, string, string) { return 0, a.Name, a.ID })
@@ -203,8 +214,14 @@ func unlessGuest(err error) error {
 
 // recordLink writes a change of a link to the audit log. by is empty for a link that a first sign-in made.
 func (s *Service) recordLink(ctx context.Context, action string, person roster.PersonID, l link, by roster.PersonID) error {
-	return s.config.AuditLog.Record(ctx, audit.Entry{Action: action, Category: protocol.AuditRights, Account: string(by),
-		Object: string(person), Title: s.config.Roster.State().People[person].Name, Detail: l.Login})
+	return s.config.AuditLog.Record(ctx, audit.Entry{
+		Action:   action,
+		Category: protocol.AuditRights,
+		Account:  string(by),
+		Object:   string(person),
+		Title:    s.config.Roster.State().People[person].Name,
+		Detail:   l.Login,
+	})
 }
 
 func (s *Service) storeNewLink(ctx context.Context, person roster.PersonID, l link, by roster.PersonID) error {

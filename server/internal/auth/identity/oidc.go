@@ -77,7 +77,11 @@ func newOIDCClient(settings protocol.OIDCSettings) *oidcClient {
 		return nil, errPlainHTTP
 	}
 	transport := &http.Transport{DialTLSContext: dial, DialContext: refusePlainHTTP, DisableKeepAlives: true}
-	return &oidcClient{settings: settings, http: &http.Client{Transport: transport, Timeout: oidcRequestTimeout}, failureLog: rate.Sometimes{Interval: time.Minute}}
+	return &oidcClient{
+		settings:   settings,
+		http:       &http.Client{Transport: transport, Timeout: oidcRequestTimeout},
+		failureLog: rate.Sometimes{Interval: time.Minute},
+	}
 }
 
 // discover fetches the provider's metadata.
@@ -96,7 +100,14 @@ func (c *oidcClient) discover(ctx context.Context) (*oidc.Provider, error) {
 var leadingHTTPStatus = regexp.MustCompile(`^[1-5]\d\d `)
 
 // tokenErrorCodes are the errors of a token endpoint (RFC 6749, 5.2).
-var tokenErrorCodes = []string{"invalid_request", "invalid_client", "invalid_grant", "unauthorized_client", "unsupported_grant_type", "invalid_scope"}
+var tokenErrorCodes = []string{
+	"invalid_request",
+	"invalid_client",
+	"invalid_grant",
+	"unauthorized_client",
+	"unsupported_grant_type",
+	"invalid_scope",
+}
 
 // redactOIDCError removes the response from the error of a request. The libraries quote whole bodies, and both the issuer
 // and the endpoints in its metadata can be the address of any service.
@@ -145,8 +156,13 @@ func (s *Service) newOIDCFlow(ctx context.Context) (f oidcFlow, err error) {
 			return f, fmt.Errorf("%w: %w", account.ErrProviderUnavailable, err)
 		}
 	}
-	f.oauth = oauth2.Config{ClientID: f.settings.ClientID, ClientSecret: f.settings.ClientSecret, Endpoint: f.provider.Endpoint(),
-		RedirectURL: f.settings.RoomURL + protocol.OIDCCallbackPath, Scopes: []string{oidc.ScopeOpenID, "email"}}
+	f.oauth = oauth2.Config{
+		ClientID:     f.settings.ClientID,
+		ClientSecret: f.settings.ClientSecret,
+		Endpoint:     f.provider.Endpoint(),
+		RedirectURL:  f.settings.RoomURL + protocol.OIDCCallbackPath,
+		Scopes:       []string{oidc.ScopeOpenID, "email"},
+	}
 	if f.settings.OfflineAccess {
 		f.oauth.Scopes = append(f.oauth.Scopes, oidc.ScopeOfflineAccess)
 	}
@@ -172,8 +188,12 @@ func (s *Service) BeginOIDC(ctx context.Context) (page, browserSecret string, er
 	if f.settings.OfflineAccess {
 		prompt += " consent" // OpenID Connect Core 1.0, section 11
 	}
-	return f.oauth.AuthCodeURL(derive(secret, "state"), oidc.Nonce(derive(secret, "nonce")), oauth2.S256ChallengeOption(derive(secret, "pkce")),
-		oauth2.SetAuthURLParam("prompt", prompt)), secret, nil
+	return f.oauth.AuthCodeURL(
+		derive(secret, "state"),
+		oidc.Nonce(derive(secret, "nonce")),
+		oauth2.S256ChallengeOption(derive(secret, "pkce")),
+		oauth2.SetAuthURLParam("prompt", prompt),
+	), secret, nil
 }
 
 // FinishOIDC verifies the provider's response, which is the query of the callback. It returns the person and a code
@@ -188,7 +208,11 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 		return roster.Person{}, "", ErrOIDCRefused
 	}
 	var subject, mail string
-	token, err := f.oauth.Exchange(oidc.ClientContext(ctx, f.http), response.Get("code"), oauth2.VerifierOption(derive(browserSecret, "pkce")))
+	token, err := f.oauth.Exchange(
+		oidc.ClientContext(ctx, f.http),
+		response.Get("code"),
+		oauth2.VerifierOption(derive(browserSecret, "pkce")),
+	)
 	if err != nil {
 		err = redactOIDCError(err)
 	} else {
@@ -198,7 +222,9 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 		return roster.Person{}, "", fmt.Errorf("%w: %w", account.ErrProviderUnavailable, err)
 	} else if err != nil {
 		f.failureLog.Do(func() {
-			s.config.Log.Warn("an OpenID Connect sign-in failed; if all do, check the client secret and the clock", "err", fmt.Sprintf("%.*s", maxDetailRunes, err))
+			s.config.Log.Warn("an OpenID Connect sign-in failed; if all do, check the client secret and the clock",
+				"err", fmt.Sprintf("%.*s", maxDetailRunes, err),
+			)
 		})
 		return roster.Person{}, "", fmt.Errorf("%w: %w", ErrOIDCRefused, err)
 	}
@@ -213,7 +239,12 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 	}
 	person, err := s.personOfSubject(ctx, subject, mail)
 	if now := s.config.Now(); err == nil {
-		err = s.saveGrant(ctx, person, grant{Client: f.name(), RefreshToken: token.RefreshToken, ConfirmedAt: now, triedAt: now})
+		err = s.saveGrant(ctx, person, grant{
+			Client:       f.name(),
+			RefreshToken: token.RefreshToken,
+			ConfirmedAt:  now,
+			triedAt:      now,
+		})
 	}
 	if err != nil {
 		return roster.Person{}, "", err

@@ -57,7 +57,10 @@ func newTLSServer(t *testing.T, handler http.Handler) *httptest.Server {
 func newRoomWithFakeProvider(t *testing.T) (room, *fakeProvider) {
 	p := &fakeProvider{key: newKey()}
 	mux := http.NewServeMux()
-	metadata := &oidctest.Server{PublicKeys: []oidctest.PublicKey{{PublicKey: p.key.Public(), KeyID: "k", Algorithm: oidc.ES256}}, Algorithms: []string{oidc.ES256}}
+	metadata := &oidctest.Server{
+		PublicKeys: []oidctest.PublicKey{{PublicKey: p.key.Public(), KeyID: "k", Algorithm: oidc.ES256}},
+		Algorithms: []string{oidc.ES256},
+	}
 	mux.Handle("/", metadata)
 	mux.HandleFunc("/auth", p.authorize)
 	mux.HandleFunc("/token", p.issueToken)
@@ -66,7 +69,9 @@ func newRoomWithFakeProvider(t *testing.T) (room, *fakeProvider) {
 	p.StartTLS()
 	r := newRoom(t)
 	r.call("PUT", "/v1/people/chair/contact", roster.Contact{Mail: chairMail}, nil)
-	r.configure(protocol.IdentitySettings{OIDC: protocol.OIDCSettings{Issuer: p.URL, ClientID: "room", ClientSecret: "secret", RoomURL: r.URL}})
+	r.configure(protocol.IdentitySettings{
+		OIDC: protocol.OIDCSettings{Issuer: p.URL, ClientID: "room", ClientSecret: "secret", RoomURL: r.URL},
+	})
 	return r, p
 }
 
@@ -102,7 +107,15 @@ func (p *fakeProvider) issueToken(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "wrong verifier", http.StatusBadRequest)
 		return
 	}
-	claims := map[string]any{"iss": p.URL, "aud": "room", "sub": "1", "exp": time.Now().Add(time.Hour).Unix(), "nonce": p.request.Get("nonce"), "email": chairMail, "email_verified": true}
+	claims := map[string]any{
+		"iss":            p.URL,
+		"aud":            "room",
+		"sub":            "1",
+		"exp":            time.Now().Add(time.Hour).Unix(),
+		"nonce":          p.request.Get("nonce"),
+		"email":          chairMail,
+		"email_verified": true,
+	}
 	maps.Copy(claims, p.claims)
 	payload, _ := json.Marshal(claims)
 	tokens := map[string]string{"access_token": "a", "id_token": oidctest.SignIDToken(p.key, "k", oidc.ES256, string(payload))}
@@ -205,7 +218,11 @@ func TestLevel3RefusesPINOfLinkedPersonUnlessProviderIsDown(t *testing.T) { // [
 	expect := func(profile security.Profile, person, pin, wantCode string) {
 		t.Helper()
 		must(t, r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: profile}))
-		_, reply := newClient(t, r.URL).do("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: pin, Device: protocol.Device{ID: "tablet"}})
+		_, reply := newClient(t, r.URL).do("POST", "/v1/sessions", protocol.SignInRequest{
+			Person: person,
+			PIN:    pin,
+			Device: protocol.Device{ID: "tablet"},
+		})
 		var got protocol.Problem
 		must(t, json.Unmarshal([]byte(reply), &got))
 		if got.Code != wantCode {

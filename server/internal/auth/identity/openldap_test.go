@@ -63,14 +63,22 @@ func TestSignInWithOpenLDAP(t *testing.T) { // [G20] [G23] [G24]
 	unit := server.add("ou=Văn phòng,dc=test", "organizationalUnit", nil)
 	const accounts = 600
 	for i := range accounts {
-		server.add(fmt.Sprintf("uid=u%d,%s", i, unit), "inetOrgPerson", map[string]string{"cn": fmt.Sprint("Cán bộ ", i), "sn": "x", "userPassword": officePassword})
+		server.add(fmt.Sprintf("uid=u%d,%s", i, unit), "inetOrgPerson", map[string]string{
+			"cn":           fmt.Sprint("Cán bộ ", i),
+			"sn":           "x",
+			"userPassword": officePassword,
+		})
 	}
 	r := newRoom(t)
-	state := r.configure(protocol.IdentitySettings{LDAP: protocol.LDAPSettings{URL: url, User: "uid=u0," + unit, Password: officePassword, BaseDN: "dc=test"}})
+	state := r.configure(protocol.IdentitySettings{
+		LDAP: protocol.LDAPSettings{URL: url, User: "uid=u0," + unit, Password: officePassword, BaseDN: "dc=test"},
+	})
 	if len(state.Accounts) != accounts {
 		t.Fatalf("%d accounts were found", len(state.Accounts))
 	}
-	state = r.provider("POST", "/links", protocol.IdentityLinks{Links: []protocol.IdentityLink{{Account: accountWithLogin(t, state, "u599").ID}}})
+	state = r.provider("POST", "/links", protocol.IdentityLinks{
+		Links: []protocol.IdentityLink{{Account: accountWithLogin(t, state, "u599").ID}},
+	})
 	person := r.Services().Registry.Roster().State().People[accountWithLogin(t, state, "u599").Person]
 	if person.Name != "Cán bộ 599" || person.Unit != "Văn phòng" {
 		t.Errorf("imported %+v", person)

@@ -123,7 +123,12 @@ func (r room) configure(settings protocol.IdentitySettings) protocol.IdentityPro
 func (r room) signIn(person, secret, wantCode string) *client {
 	r.t.Helper()
 	device := newClient(r.t, r.URL)
-	_, reply := device.do("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: secret, External: true, Device: protocol.Device{ID: rand.Text()}})
+	_, reply := device.do("POST", "/v1/sessions", protocol.SignInRequest{
+		Person:   person,
+		PIN:      secret,
+		External: true,
+		Device:   protocol.Device{ID: rand.Text()},
+	})
 	var got struct{ Token, Code string }
 	must(r.t, json.Unmarshal([]byte(reply), &got))
 	if got.Code != wantCode {
@@ -147,7 +152,10 @@ func startProgram(t *testing.T, isReady func() bool, name string, args ...string
 		_ = log.Close()
 		close(exited)
 	}()
-	stop = func() { _ = cmd.Process.Kill(); <-exited }
+	stop = func() {
+		_ = cmd.Process.Kill()
+		<-exited
+	}
 	t.Cleanup(stop)
 	for !isReady() {
 		select {

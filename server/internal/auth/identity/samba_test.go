@@ -72,14 +72,43 @@ func startSamba(t *testing.T) (_ ldapServer, host string) {
 	host = fmt.Sprintf("127.89.%d.%d", rand.N(256), 1+rand.N(254)) //nolint:gosec // not a secret
 	empty := filepath.Join(dir, "empty.conf")
 	must(t, os.WriteFile(empty, nil, 0o600))
-	args := []string{"domain", "provision", "-s", empty, "--targetdir=" + dir, "--realm=UBND.TEST", "--domain=UBND", "--server-role=dc", "--dns-backend=NONE",
-		"--adminpass=Thu-nghiem-1", "--host-name=dc1", "--host-ip=" + host}
-	for _, option := range []string{"interfaces=" + host + "/8", "bind interfaces only=yes", "server services=ldap", "pid directory=" + dir, "log file=" + dir + "/log",
-		"ncalrpc dir=" + dir + "/rpc", "vfs objects=dfs_samba4 acl_xattr xattr_tdb", "xattr_tdb:file=" + dir + "/xattr.tdb"} {
+	args := []string{
+		"domain",
+		"provision",
+		"-s",
+		empty,
+		"--targetdir=" + dir,
+		"--realm=UBND.TEST",
+		"--domain=UBND",
+		"--server-role=dc",
+		"--dns-backend=NONE",
+		"--adminpass=Thu-nghiem-1",
+		"--host-name=dc1",
+		"--host-ip=" + host,
+	}
+	for _, option := range []string{
+		"interfaces=" + host + "/8",
+		"bind interfaces only=yes",
+		"server services=ldap",
+		"pid directory=" + dir,
+		"log file=" + dir + "/log",
+		"ncalrpc dir=" + dir + "/rpc",
+		"vfs objects=dfs_samba4 acl_xattr xattr_tdb",
+		"xattr_tdb:file=" + dir + "/xattr.tdb",
+	} {
 		args = append(args, "--option="+option)
 	}
 	runProgram(t, "samba-tool", args...)
-	stop := startProgram(t, acceptsConnections(host+":636"), "/usr/sbin/samba", "--foreground", "--debug-stdout", "--model=single", "-s", dir+"/etc/smb.conf")
+	stop := startProgram(
+		t,
+		acceptsConnections(host+":636"),
+		"/usr/sbin/samba",
+		"--foreground",
+		"--debug-stdout",
+		"--model=single",
+		"-s",
+		dir+"/etc/smb.conf",
+	)
 	conn, err := ldap.DialURL("ldaps://"+host, ldap.DialWithTLSConfig(&tls.Config{InsecureSkipVerify: true})) //nolint:gosec // a test server on loopback
 	must(t, err)
 	t.Cleanup(func() { _ = conn.Close() })
@@ -110,14 +139,20 @@ func TestSignInWithSamba(t *testing.T) { // [G20] [G22] [G23] [G24]
 	dc.add(officeDN, "organizationalUnit", nil)
 	department := dc.add("OU=Phòng Kinh tế,"+officeDN, "organizationalUnit", nil)
 	dc.addADUser("reader", officeDN, map[string]string{})
-	duc := dc.addADUser("duc", department, map[string]string{"displayName": "Nguyễn Văn Đức", "title": "Trưởng phòng", "mail": "duc@ubnd.test"})
+	duc := dc.addADUser("duc", department, map[string]string{
+		"displayName": "Nguyễn Văn Đức",
+		"title":       "Trưởng phòng",
+		"mail":        "duc@ubnd.test",
+	})
 	tuong := dc.addADUser("tuong", officeDN, map[string]string{"displayName": "Do Khac Tuong"})
 	inner := dc.add("CN=Lãnh đạo,"+officeDN, "group", map[string]string{"member": tuong})
 	group := dc.add("CN=Họp (UBND),"+officeDN, "group", nil)
 	dc.set(group, "member", inner, duc)
 
 	r := newRoom(t)
-	settings := protocol.IdentitySettings{LDAP: protocol.LDAPSettings{URL: "ldap://" + host, User: "reader@ubnd.test", Password: officePassword, BaseDN: "DC=ubnd,DC=test"}}
+	settings := protocol.IdentitySettings{
+		LDAP: protocol.LDAPSettings{URL: "ldap://" + host, User: "reader@ubnd.test", Password: officePassword, BaseDN: "DC=ubnd,DC=test"},
+	}
 	if state := r.configure(settings); len(state.Accounts) != 3 {
 		t.Errorf("with StartTLS and no group: %+v", state.Accounts)
 	}
@@ -128,7 +163,9 @@ func TestSignInWithSamba(t *testing.T) { // [G20] [G22] [G23] [G24]
 	if len(state.Accounts) != 2 || len(chair.Candidates) != 1 || chair.Candidates[0].ID != servertest.Chair {
 		t.Fatalf("accounts %+v", state.Accounts)
 	}
-	state = r.provider("POST", "/links", protocol.IdentityLinks{Links: []protocol.IdentityLink{{Account: chair.ID, Person: servertest.Chair}, {Account: accountWithLogin(t, state, "duc").ID}}})
+	state = r.provider("POST", "/links", protocol.IdentityLinks{
+		Links: []protocol.IdentityLink{{Account: chair.ID, Person: servertest.Chair}, {Account: accountWithLogin(t, state, "duc").ID}},
+	})
 	people := r.Services().Registry.Roster().State()
 	id := accountWithLogin(t, state, "duc").Person
 	p := people.People[id]
@@ -143,7 +180,11 @@ func TestSignInWithSamba(t *testing.T) { // [G20] [G22] [G23] [G24]
 	for _, c := range []struct {
 		dn, attribute, disabled string
 		enabled                 []string
-	}{{duc, "userAccountControl", "514", []string{"512"}}, {duc, "accountExpires", "132000000000000000", []string{"0"}}, {group, "member", inner, []string{inner, duc}}} {
+	}{
+		{duc, "userAccountControl", "514", []string{"512"}},
+		{duc, "accountExpires", "132000000000000000", []string{"0"}},
+		{group, "member", inner, []string{inner, duc}},
+	} {
 		dc.set(c.dn, c.attribute, c.disabled)
 		r.signIn(string(id), officePassword, protocol.CodeWrongPIN)
 		r.wantAccess(device, false, "disabling through "+c.attribute)
@@ -167,7 +208,12 @@ func checkWrongSettings(r room, correct protocol.IdentitySettings, device *clien
 	wrongPassword.LDAP.Password = "wrong"
 	wrongBase.LDAP.BaseDN = "OU=None," + officeDN
 	wrongGroup.LDAP.Group = "CN=None," + officeDN
-	for want, settings := range map[string]protocol.IdentitySettings{protocol.IdentityRejected: wrongPassword, protocol.IdentityBadResponse: wrongBase, protocol.IdentityManyMissing: wrongGroup, "": correct} {
+	for want, settings := range map[string]protocol.IdentitySettings{
+		protocol.IdentityRejected:    wrongPassword,
+		protocol.IdentityBadResponse: wrongBase,
+		protocol.IdentityManyMissing: wrongGroup,
+		"":                           correct,
+	} {
 		settings.LDAP.Password = cmp.Or(settings.LDAP.Password, officePassword)
 		if got := r.provider("PUT", "", settings).LDAPCheck; got.Problem != want || strings.Contains(got.Detail, officePassword) {
 			r.t.Errorf("check %+v, want the problem %q", got, want)
@@ -198,5 +244,10 @@ func (c *client) runCommand(command meeting.Command) {
 	c.t.Helper()
 	body, err := meeting.EncodeCommand(command)
 	must(c.t, err)
-	c.call("POST", "/v1/meetings/m/commands", protocol.CommandRequest{Client: "test", Command: strings.ReplaceAll(command.Kind(), ".", "-"), Body: body}, nil)
+	c.call(
+		"POST",
+		"/v1/meetings/m/commands",
+		protocol.CommandRequest{Client: "test", Command: strings.ReplaceAll(command.Kind(), ".", "-"), Body: body},
+		nil,
+	)
 }

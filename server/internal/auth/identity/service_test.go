@@ -92,8 +92,15 @@ func newFixture(t *testing.T) fixture {
 	accounts, err := account.New(account.Config{Store: store, Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
 	f := fixture{t: t, dir: &fakeDirectory{}}
 	f.must(err)
-	f.Service, err = Open(t.Context(), Config{Roster: &memoryRoster{}, Accounts: accounts, Contacts: sqlitetest.New(t).MailQueue(), KV: sqlitetest.New(t).KVStore(),
-		AuditLog: audit.New(sqlitetest.New(t).AuditLog(), time.Now), Now: time.Now, Log: slog.New(slog.DiscardHandler)})
+	f.Service, err = Open(t.Context(), Config{
+		Roster:   &memoryRoster{},
+		Accounts: accounts,
+		Contacts: sqlitetest.New(t).MailQueue(),
+		KV:       sqlitetest.New(t).KVStore(),
+		AuditLog: audit.New(sqlitetest.New(t).AuditLog(), time.Now),
+		Now:      time.Now,
+		Log:      slog.New(slog.DiscardHandler),
+	})
 	f.must(err)
 	f.openDirectory = func(protocol.LDAPSettings) directory { return f.dir }
 	f.must(f.SaveSettings(t.Context(), protocol.IdentitySettings{LDAP: ldapSettings}, "admin"))
@@ -128,7 +135,11 @@ func (f fixture) linkAccount(id string, person roster.PersonID) error {
 }
 
 func (f fixture) signIn(person, secret string, external bool) (token string, err error) {
-	token, _, err = f.config.Accounts.SignInWithKey(f.t.Context(), protocol.SignInRequest{Person: person, PIN: secret, External: external, Device: protocol.Device{ID: "d"}}, "192.0.2.1")
+	token, _, err = f.config.Accounts.SignInWithKey(
+		f.t.Context(),
+		protocol.SignInRequest{Person: person, PIN: secret, External: external, Device: protocol.Device{ID: "d"}},
+		"192.0.2.1",
+	)
 	return token, err
 }
 
@@ -268,15 +279,24 @@ func TestImportIsIdempotentAndReusesUnits(t *testing.T) { // [G23]
 	}
 	state := f.config.Roster.State()
 	added := state.SortedPeople()[:2] // the fixture's people have no rank
-	if len(added) != 2 || len(state.Org.Units) != 2 || len(state.Org.Positions) != 2 || added[1].Unit != "Phòng Kinh tế" || added[0].HasAnyRole() {
+	if len(added) != 2 ||
+		len(state.Org.Units) != 2 ||
+		len(state.Org.Positions) != 2 ||
+		added[1].Unit != "Phòng Kinh tế" ||
+		added[0].HasAnyRole() {
 		t.Fatalf("added %+v to %+v", added, state.Org)
 	}
 	_, err := f.signIn(string(added[0].ID), password, true)
 	f.must(err)
 	f.addAccount(protocol.DirectoryAccount{ID: "off", Name: "Toàn", Disabled: true})
 	f.addAccount(protocol.DirectoryAccount{ID: "free", Name: "Lan"})
-	for l, want := range map[protocol.IdentityLink]string{{Account: "1", Person: "an"}: "id_already_used", {Account: "free", Person: "an"}: "id_already_used",
-		{Account: "off"}: "bad_state", {Account: "9"}: "not_found", {Account: "free", Person: "nobody"}: "not_found"} {
+	for l, want := range map[protocol.IdentityLink]string{
+		{Account: "1", Person: "an"}:        "id_already_used",
+		{Account: "free", Person: "an"}:     "id_already_used",
+		{Account: "off"}:                    "bad_state",
+		{Account: "9"}:                      "not_found",
+		{Account: "free", Person: "nobody"}: "not_found",
+	} {
 		if err := f.linkAccount(l.Account, l.Person); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%+v: %v, want %s", l, err, want)
 		}
@@ -289,7 +309,10 @@ func TestImportIsIdempotentAndReusesUnits(t *testing.T) { // [G23]
 }
 
 func TestStoredSecretsStayWithTheirServer(t *testing.T) { // [G22]
-	old := protocol.IdentitySettings{LDAP: ldapSettings, OIDC: protocol.OIDCSettings{Issuer: "https://sso.test", ClientID: "room", ClientSecret: "secret", RoomURL: "https://room.test"}}
+	old := protocol.IdentitySettings{
+		LDAP: ldapSettings,
+		OIDC: protocol.OIDCSettings{Issuer: "https://sso.test", ClientID: "room", ClientSecret: "secret", RoomURL: "https://room.test"},
+	}
 	for want, change := range map[string]func(*protocol.IdentitySettings){
 		"":                   func(*protocol.IdentitySettings) {},
 		"ldap.password":      func(s *protocol.IdentitySettings) { s.LDAP.URL = "ldaps://other.test" },

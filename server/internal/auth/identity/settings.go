@@ -91,7 +91,12 @@ func isPin(s string) bool {
 // parseURL returns nil unless s has one of the schemes and a host, and no user, query or fragment.
 func parseURL(s string, schemes ...string) *url.URL {
 	u, err := url.Parse(s)
-	if err != nil || !isSet(s) || !slices.Contains(schemes, u.Scheme) || u.Hostname() == "" || u.User != nil || strings.ContainsAny(s, "?#") {
+	if err != nil ||
+		!isSet(s) ||
+		!slices.Contains(schemes, u.Scheme) ||
+		u.Hostname() == "" ||
+		u.User != nil ||
+		strings.ContainsAny(s, "?#") {
 		return nil
 	}
 	return u
@@ -130,5 +135,10 @@ func newTLSConfig(host, pin string) *tls.Config {
 		}
 		return nil
 	}
-	return &tls.Config{ServerName: host, MinVersion: tls.VersionTLS12, InsecureSkipVerify: true, VerifyConnection: verify} //nolint:gosec // verify checks the certificate
+	return &tls.Config{
+		ServerName:         host,
+		MinVersion:         tls.VersionTLS12,
+		InsecureSkipVerify: true,
+		VerifyConnection:   verify,
+	} //nolint:gosec // verify checks the certificate
 }

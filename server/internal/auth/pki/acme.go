@@ -55,10 +55,16 @@ func (a *Authority) EnableACME(config ACMEConfig, log *slog.Logger) (*ACMERenewe
 			return nil, fmt.Errorf("%w: no certificate in the PEM roots for %s", errInvalidKeyPair, config.DirectoryURL)
 		}
 		client.HTTPClient = &http.Client{Timeout: time.Minute, Transport: &http.Transport{
-			Proxy: http.ProxyFromEnvironment, TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12},
+			Proxy:           http.ProxyFromEnvironment,
+			TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12},
 		}}
 	}
-	m := &autocert.Manager{Prompt: autocert.AcceptTOS, Cache: acmeCache(a.dir), HostPolicy: autocert.HostWhitelist(config.HostName), Client: client}
+	m := &autocert.Manager{
+		Prompt:     autocert.AcceptTOS,
+		Cache:      acmeCache(a.dir),
+		HostPolicy: autocert.HostWhitelist(config.HostName),
+		Client:     client,
+	}
 	if config.KeyID != "" {
 		m.ExternalAccountBinding = &acme.ExternalAccountBinding{KID: config.KeyID, Key: config.HMACKey}
 	}
@@ -83,7 +89,10 @@ func (r *ACMERenewer) Run(ctx context.Context) {
 		wait := acmeRefreshInterval
 		if err := r.refreshCertificate(ctx); err != nil && ctx.Err() == nil {
 			wait = acmeRetryInterval
-			r.log.Warn("no certificate from the ACME CA, retrying in a few minutes; the CA must reach this host by name on port 80 or 443", "name", r.hostName, "err", err)
+			r.log.Warn("no certificate from the ACME CA, retrying in a few minutes; the CA must reach this host by name on port 80 or 443",
+				"name", r.hostName,
+				"err", err,
+			)
 		}
 		select {
 		case <-ctx.Done():
@@ -96,7 +105,10 @@ func (r *ACMERenewer) Run(ctx context.Context) {
 func (r *ACMERenewer) refreshCertificate(ctx context.Context) error {
 	done := make(chan error, 1)
 	go func() { // GetCertificate cannot be cancelled
-		cert, err := r.manager.GetCertificate(&tls.ClientHelloInfo{ServerName: r.hostName, CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256}})
+		cert, err := r.manager.GetCertificate(&tls.ClientHelloInfo{
+			ServerName:   r.hostName,
+			CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256},
+		})
 		if err == nil {
 			r.install(cert)
 		}

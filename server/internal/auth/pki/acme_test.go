@@ -32,7 +32,10 @@ func startLoopbackDNS(t *testing.T) string {
 	s := &dns.Server{Listener: l, Handler: dns.HandlerFunc(func(w dns.ResponseWriter, q *dns.Msg) {
 		m := new(dns.Msg).SetReply(q)
 		if q.Question[0].Qtype == dns.TypeA {
-			m.Answer = append(m.Answer, &dns.A{Hdr: dns.RR_Header{Name: q.Question[0].Name, Rrtype: dns.TypeA, Class: dns.ClassINET}, A: net.IPv4(127, 0, 0, 1)})
+			m.Answer = append(m.Answer, &dns.A{
+				Hdr: dns.RR_Header{Name: q.Question[0].Name, Rrtype: dns.TypeA, Class: dns.ClassINET},
+				A:   net.IPv4(127, 0, 0, 1),
+			})
 		}
 		_ = w.WriteMsg(m)
 	})}
@@ -82,13 +85,26 @@ func TestACMECertificate(t *testing.T) {
 			tlsPort = portOf(plain.Listener) // a port without TLS
 		}
 		pebbleCA := ca.New(discardLog, store, "", "ecdsa", 0, 1, map[string]ca.Profile{"default": {ValidityPeriod: 86400 * 90}})
-		frontEnd := wfe.New(discardLog, store, va.New(discardLog, portOf(plain.Listener), tlsPort, false, startLoopbackDNS(t), store), pebbleCA, nil, false, true, 0, 0)
+		frontEnd := wfe.New(
+			discardLog,
+			store,
+			va.New(discardLog, portOf(plain.Listener), tlsPort, false, startLoopbackDNS(t), store),
+			pebbleCA,
+			nil,
+			false,
+			true,
+			0,
+			0,
+		)
 		directory := httptest.NewTLSServer(frontEnd.Handler())
 		defer directory.Close()
 
 		r, err := a.EnableACME(ACMEConfig{
-			DirectoryURL: directory.URL + wfe.DirectoryPath, HostName: name, KeyID: account, HMACKey: key,
-			RootsPEM: pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: directory.Certificate().Raw}),
+			DirectoryURL: directory.URL + wfe.DirectoryPath,
+			HostName:     name,
+			KeyID:        account,
+			HMACKey:      key,
+			RootsPEM:     pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: directory.Certificate().Raw}),
 		}, slog.New(slog.DiscardHandler))
 		if err != nil {
 			t.Fatal(err)

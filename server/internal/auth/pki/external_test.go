@@ -112,7 +112,12 @@ func TestExpiresSoon(t *testing.T) {
 		lifetime, left time.Duration
 		want           bool
 	}{
-		{397 * day, 61 * day, false}, {397 * day, 59 * day, true}, {90 * day, 30 * day, false}, {90 * day, 20 * day, true}, {day, 12 * time.Hour, false}, {day, -day, true},
+		{397 * day, 61 * day, false},
+		{397 * day, 59 * day, true},
+		{90 * day, 30 * day, false},
+		{90 * day, 20 * day, true},
+		{day, 12 * time.Hour, false},
+		{day, -day, true},
 	} {
 		cert := &x509.Certificate{NotBefore: today.Add(c.left - c.lifetime), NotAfter: today.Add(c.left)}
 		if got := ExpiresSoon(cert, today); got != c.want {
@@ -138,8 +143,11 @@ func TestRoomCertIsServedIfKeyTypeIsUnsupported(t *testing.T) {
 		t.Fatal(err)
 	}
 	hello := &tls.ClientHelloInfo{
-		ServerName: issuer.leaf.DNSNames[0], SupportedProtos: []string{"h2", "http/1.1"}, SupportedVersions: []uint16{tls.VersionTLS13},
-		SupportedCurves: []tls.CurveID{tls.X25519}, SignatureSchemes: []tls.SignatureScheme{tls.ECDSAWithP256AndSHA256, tls.PSSWithSHA256},
+		ServerName:        issuer.leaf.DNSNames[0],
+		SupportedProtos:   []string{"h2", "http/1.1"},
+		SupportedVersions: []uint16{tls.VersionTLS13},
+		SupportedCurves:   []tls.CurveID{tls.X25519},
+		SignatureSchemes:  []tls.SignatureScheme{tls.ECDSAWithP256AndSHA256, tls.PSSWithSHA256},
 	}
 	if a.institutionCertFor(hello, today) != nil {
 		t.Error("Ed25519 certificate is served to a client that does not support it")

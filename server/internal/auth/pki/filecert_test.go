@@ -30,8 +30,11 @@ func newKey(t *testing.T) *ecdsa.PrivateKey {
 func writeInstitutionFiles(t *testing.T, certFile, keyFile string, ca keyPair, key *ecdsa.PrivateKey, at time.Time) {
 	t.Helper()
 	leaf, err := signCertificate(&x509.Certificate{
-		NotBefore: at, NotAfter: at.AddDate(1, 0, 0), DNSNames: []string{"hop.ubnd.gov.vn"},
-		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+		NotBefore:   at,
+		NotAfter:    at.AddDate(1, 0, 0),
+		DNSNames:    []string{"hop.ubnd.gov.vn"},
+		KeyUsage:    x509.KeyUsageDigitalSignature,
+		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}, ca.cert, key, ca.key)
 	if err != nil {
 		t.Fatal(err)
@@ -58,8 +61,12 @@ func newPublicCA(t *testing.T) keyPair {
 	t.Helper()
 	key := newKey(t)
 	tpl := &x509.Certificate{
-		Subject: pkix.Name{CommonName: "a public authority"}, NotBefore: today.AddDate(-1, 0, 0), NotAfter: today.AddDate(10, 0, 0),
-		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
+		Subject:               pkix.Name{CommonName: "a public authority"},
+		NotBefore:             today.AddDate(-1, 0, 0),
+		NotAfter:              today.AddDate(10, 0, 0),
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+		KeyUsage:              x509.KeyUsageCertSign,
 	}
 	ca, err := signCertificate(tpl, tpl, key, key)
 	if err != nil {

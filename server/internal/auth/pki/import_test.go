@@ -30,13 +30,22 @@ func newTestCA(t *testing.T, change func(*x509.Certificate)) testCA {
 	intermediate := newKey(t)
 	var err error
 	if issuer.intermediate, err = signCertificate(&x509.Certificate{
-		Subject: pkix.Name{CommonName: "CA cấp tỉnh"}, NotBefore: today.AddDate(-1, 0, 0), NotAfter: today.AddDate(5, 0, 0), IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
+		Subject:               pkix.Name{CommonName: "CA cấp tỉnh"},
+		NotBefore:             today.AddDate(-1, 0, 0),
+		NotAfter:              today.AddDate(5, 0, 0),
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+		KeyUsage:              x509.KeyUsageCertSign,
 	}, issuer.root.cert, intermediate, issuer.root.key); err != nil {
 		t.Fatal(err)
 	}
 	leaf := &x509.Certificate{
-		Subject: pkix.Name{CommonName: "phonghop"}, NotBefore: today.AddDate(0, 0, -1), NotAfter: today.AddDate(1, 0, 0), DNSNames: []string{"phonghop.hailam.gov.vn"},
-		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
+		Subject:     pkix.Name{CommonName: "phonghop"},
+		NotBefore:   today.AddDate(0, 0, -1),
+		NotAfter:    today.AddDate(1, 0, 0),
+		DNSNames:    []string{"phonghop.hailam.gov.vn"},
+		KeyUsage:    x509.KeyUsageDigitalSignature,
+		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}
 	if change != nil {
 		change(leaf)
@@ -81,7 +90,13 @@ func pkcs7Chain(t *testing.T, certs ...*x509.Certificate) []byte {
 		Inner   struct{ Type asn1.ObjectIdentifier }
 		Certs   asn1.RawValue
 		Signers asn1.RawValue
-	}{1, empty, struct{ Type asn1.ObjectIdentifier }{data(1)}, asn1.RawValue{Class: asn1.ClassContextSpecific, IsCompound: true, Bytes: all}, empty}))
+	}{
+		1,
+		empty,
+		struct{ Type asn1.ObjectIdentifier }{data(1)},
+		asn1.RawValue{Class: asn1.ClassContextSpecific, IsCompound: true, Bytes: all},
+		empty,
+	}))
 	return must[[]byte](t)(asn1.Marshal(struct {
 		Type    asn1.ObjectIdentifier
 		Content asn1.RawValue
@@ -114,18 +129,32 @@ func TestParseBundleFormats(t *testing.T) {
 	intermediate := issuer.intermediate.cert.Raw
 	root := issuer.root.cert.Raw
 	pfx := func(e *pkcs12.Encoder) []byte {
-		return must[[]byte](t)(e.Encode(issuer.key, issuer.leaf, []*x509.Certificate{issuer.root.cert, issuer.intermediate.cert}, "mật khẩu"))
+		return must[[]byte](t)(e.Encode(
+			issuer.key,
+			issuer.leaf,
+			[]*x509.Certificate{issuer.root.cert, issuer.intermediate.cert},
+			"mật khẩu",
+		))
 	}
 	for name, c := range map[string]struct {
 		files         [][]byte
 		unknownIssuer string
 	}{
-		"PEM, two files":             {[][]byte{pemOf(pemTypeCert, leaf, intermediate, root), pemOf(pemTypeKey, key)}, ""},
-		"one file, the root first":   {[][]byte{slices.Concat(pemOf(pemTypeCert, root, intermediate, leaf), pemOf("EC PRIVATE KEY", old))}, ""},
-		"PEM with a byte order mark": {[][]byte{slices.Concat([]byte("\xef\xbb\xbf"), pemOf(pemTypeKey, key), pemOf(pemTypeCert, leaf, intermediate, root))}, ""},
-		"DER, four files":            {[][]byte{root, key, leaf, intermediate}, ""},
-		"PKCS #7":                    {[][]byte{pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert), key}, ""},
-		"PKCS #7 in PEM":             {[][]byte{pemOf("PKCS7", pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert)), old}, ""},
+		"PEM, two files": {[][]byte{pemOf(pemTypeCert, leaf, intermediate, root), pemOf(pemTypeKey, key)}, ""},
+		"one file, the root first": {
+			[][]byte{slices.Concat(pemOf(pemTypeCert, root, intermediate, leaf), pemOf("EC PRIVATE KEY", old))},
+			"",
+		},
+		"PEM with a byte order mark": {
+			[][]byte{slices.Concat([]byte("\xef\xbb\xbf"), pemOf(pemTypeKey, key), pemOf(pemTypeCert, leaf, intermediate, root))},
+			"",
+		},
+		"DER, four files": {[][]byte{root, key, leaf, intermediate}, ""},
+		"PKCS #7":         {[][]byte{pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert), key}, ""},
+		"PKCS #7 in PEM": {
+			[][]byte{pemOf("PKCS7", pkcs7Chain(t, issuer.root.cert, issuer.leaf, issuer.intermediate.cert)), old},
+			"",
+		},
 		"PFX of an old Windows":      {[][]byte{pfx(pkcs12.LegacyDES)}, ""},
 		"PFX of a new Windows":       {[][]byte{pfx(pkcs12.Modern)}, ""},
 		"PFX, and its parts besides": {[][]byte{pfx(pkcs12.Modern), leaf, intermediate}, ""},
@@ -141,7 +170,9 @@ func TestParseBundleFormats(t *testing.T) {
 		if c.unknownIssuer == "CA cấp tỉnh" {
 			want = want[:1]
 		}
-		if !slices.EqualFunc(bundle.Chain, want, (*x509.Certificate).Equal) || !issuer.key.Equal(bundle.Key) || bundle.UnknownIssuer != c.unknownIssuer {
+		if !slices.EqualFunc(bundle.Chain, want, (*x509.Certificate).Equal) ||
+			!issuer.key.Equal(bundle.Key) ||
+			bundle.UnknownIssuer != c.unknownIssuer {
 			t.Errorf("%s: a chain of %d, lacks %q", name, len(bundle.Chain), bundle.UnknownIssuer)
 		}
 	}

@@ -159,7 +159,12 @@ func sortAddrs(addrs []LocalAddr) []LocalAddr {
 		}
 	}
 	slices.SortFunc(addrs, func(a, b LocalAddr) int {
-		return cmp.Or(compareFalseBeforeTrue(a.IsVirtual, b.IsVirtual), cmp.Compare(addressDisplayOrder(a.Addr), addressDisplayOrder(b.Addr)), compareFalseBeforeTrue(!a.isDefaultRoute, !b.isDefaultRoute), a.Compare(b.Addr))
+		return cmp.Or(
+			compareFalseBeforeTrue(a.IsVirtual, b.IsVirtual),
+			cmp.Compare(addressDisplayOrder(a.Addr), addressDisplayOrder(b.Addr)),
+			compareFalseBeforeTrue(!a.isDefaultRoute, !b.isDefaultRoute),
+			a.Compare(b.Addr),
+		)
 	})
 	return slices.CompactFunc(addrs, func(a, b LocalAddr) bool { return a.Addr == b.Addr })
 }

@@ -146,7 +146,9 @@ func (a *Authority) ensureCACert(now time.Time) error {
 // exactly the server's current names and addresses. It reuses the existing key.
 func (a *Authority) ensureServerCert(now time.Time) error {
 	names := a.names.withAddrs(a.localAddrsFromConnections)
-	if a.serverKeyPair.cert != nil && !needsRenewal(a.serverKeyPair.cert, now, renewalMarginBeforeExpiry) && names.matches(a.serverKeyPair.cert) {
+	if a.serverKeyPair.cert != nil &&
+		!needsRenewal(a.serverKeyPair.cert, now, renewalMarginBeforeExpiry) &&
+		names.matches(a.serverKeyPair.cert) {
 		a.setChain(a.serverKeyPair)
 		return nil
 	}

@@ -131,7 +131,9 @@ func TestTLSVersionAndProtocols(t *testing.T) {
 
 func TestBrowsersThatTrustTheAuthority(t *testing.T) {
 	room := openTestAuthority(t, t.TempDir(), today, "192.168.1.10", "fd00::10", "Phonghop", "phonghop.local", "hop.ubnd.gov.vn.")
-	for _, name := range []string{"192.168.1.10", "fd00::10", "phonghop", "phonghop.local", "hop.ubnd.gov.vn", "localhost", "127.0.0.1", "::1"} {
+	for _, name := range []string{
+		"192.168.1.10", "fd00::10", "phonghop", "phonghop.local", "hop.ubnd.gov.vn", "localhost", "127.0.0.1", "::1",
+	} {
 		for _, at := range []time.Time{today.Add(-50 * day), today, today.Add(200 * day)} {
 			if _, err := handshake(t, room.TLSConfig(fixedClock(today)), browserConfig(t, room.CertificatePEM(), name, at)); err != nil {
 				t.Errorf("%s at %s: %v", name, at, err)

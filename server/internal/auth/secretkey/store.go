@@ -23,7 +23,11 @@ func (s Store) Open(ctx context.Context, name string) (kvstore.File, bool, error
 		return f, ok, err
 	}
 	if f.Data, ok = s.Key.Decrypt(f.Data); !ok {
-		s.Log.Error("a setting was encrypted with another secret key; restore "+FileName+" and restart, or enter the setting again", "setting", name)
+		s.Log.Error(
+			"a setting was encrypted with another secret key; restore "+FileName+" and restart, or enter the setting again",
+			"setting",
+			name,
+		)
 	}
 	return f, ok, nil
 }

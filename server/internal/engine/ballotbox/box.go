@@ -122,9 +122,13 @@ type ballotVerifier struct {
 // Open starts the service. The caller remains responsible for closing store.
 func Open(store Store) *Service {
 	s := &Service{
-		store: store, pregeneratedKeys: make(chan *rsa.PrivateKey, pregeneratedKeyCount), pendingBallots: make(chan pendingBallot), quit: make(chan struct{}),
+		store:            store,
+		pregeneratedKeys: make(chan *rsa.PrivateKey, pregeneratedKeyCount),
+		pendingBallots:   make(chan pendingBallot),
+		quit:             make(chan struct{}),
 		signingSemaphore: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1)),
-		verifierByVote:   map[string]*ballotVerifier{}, privateKeyByVote: map[string]*rsa.PrivateKey{},
+		verifierByVote:   map[string]*ballotVerifier{},
+		privateKeyByVote: map[string]*rsa.PrivateKey{},
 	}
 	s.wg.Go(s.generateKeys)
 	s.wg.Go(s.writeLoop)

@@ -163,7 +163,12 @@ func TestInvalidTokenRequestsAreRefused(t *testing.T) {
 	defer fx.close(t)
 	ctx := context.Background()
 	voteKey(t, fx, testVoteName)
-	for name, blinded := range map[string][]byte{"none": nil, "short": make([]byte, 255), "long": make([]byte, 257), "too large": bytes.Repeat([]byte{0xff}, 256)} {
+	for name, blinded := range map[string][]byte{
+		"none":      nil,
+		"short":     make([]byte, 255),
+		"long":      make([]byte, 257),
+		"too large": bytes.Repeat([]byte{0xff}, 256),
+	} {
 		if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "an", blinded); !errors.Is(err, ballotbox.ErrInvalidBallot) {
 			t.Errorf("%s: %v", name, err)
 		}

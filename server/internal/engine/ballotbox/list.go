@@ -13,8 +13,16 @@ import (
 func PublicList(name string, v meeting.Voting, ballots []Ballot) (protocol.BallotList, error) {
 	key, err := base64.StdEncoding.DecodeString(v.Key)
 	list := protocol.BallotList{
-		Format: protocol.BallotFormat, Vote: name, Question: v.Plan.Question, Key: key, Poll: v.Plan.Poll, Roll: v.Roll,
-		Taken: v.Voted.Len(), Ballots: make([]protocol.SecretBallot, len(ballots)), Digest: v.Digest, Result: v.Result,
+		Format:   protocol.BallotFormat,
+		Vote:     name,
+		Question: v.Plan.Question,
+		Key:      key,
+		Poll:     v.Plan.Poll,
+		Roll:     v.Roll,
+		Taken:    v.Voted.Len(),
+		Ballots:  make([]protocol.SecretBallot, len(ballots)),
+		Digest:   v.Digest,
+		Result:   v.Result,
 	}
 	for i, b := range ballots {
 		list.Ballots[i] = protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: b.Signature, Marks: b.Marks}

@@ -70,8 +70,10 @@ const (
 // Errors of a Ring.
 var (
 	ErrNoKey         = errors.New("the key of this secret vote is only on nodes that are offline: start one of them, or repeat the vote")
-	ErrNotReplicated = errors.New("the key of the secret vote was not copied to the other nodes: check that at least two nodes are running, and try again")
-	errInvalidName   = errors.New("invalid key name")
+	ErrNotReplicated = errors.New(
+		"the key of the secret vote was not copied to the other nodes: check that at least two nodes are running, and try again",
+	)
+	errInvalidName = errors.New("invalid key name")
 )
 
 // locallyHeldKey is a key held by this node.
@@ -104,7 +106,15 @@ type Ring struct {
 
 // Open loads the keys in the directory at path, creating it if needed.
 func Open(path string, exchange KeyExchange, log *slog.Logger) (*Ring, error) {
-	r := &Ring{exchange: exchange, dir: keyDir(path), log: log, id: rand.Text(), syncRequested: make(chan struct{}, 1), keys: map[string]*locallyHeldKey{}, keyAdded: make(chan struct{})}
+	r := &Ring{
+		exchange:      exchange,
+		dir:           keyDir(path),
+		log:           log,
+		id:            rand.Text(),
+		syncRequested: make(chan struct{}, 1),
+		keys:          map[string]*locallyHeldKey{},
+		keyAdded:      make(chan struct{}),
+	}
 	found, err := r.dir.load()
 	if err == nil {
 		err = r.rotateKeyPair()
@@ -113,7 +123,12 @@ func Open(path string, exchange KeyExchange, log *slog.Logger) (*Ring, error) {
 		return nil, fmt.Errorf("load the keys of secret votes: %w", err)
 	}
 	for name, k := range found {
-		r.keys[name] = &locallyHeldKey{key: k, addedAt: time.Now(), referencedByVote: true, replicationDone: make(chan struct{})}
+		r.keys[name] = &locallyHeldKey{
+			key:              k,
+			addedAt:          time.Now(),
+			referencedByVote: true,
+			replicationDone:  make(chan struct{}),
+		}
 	}
 	return r, nil
 }
@@ -147,7 +162,12 @@ func (r *Ring) add(name string, k Key, createdHere bool) *locallyHeldKey {
 	defer r.mu.Unlock()
 	entry := r.keys[name]
 	if entry == nil {
-		entry = &locallyHeldKey{key: k, addedAt: time.Now(), createdByThisNode: createdHere, replicationDone: make(chan struct{})}
+		entry = &locallyHeldKey{
+			key:               k,
+			addedAt:           time.Now(),
+			createdByThisNode: createdHere,
+			replicationDone:   make(chan struct{}),
+		}
 		r.keys[name] = entry
 		close(r.keyAdded)
 		r.keyAdded = make(chan struct{})

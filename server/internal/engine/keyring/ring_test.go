@@ -58,7 +58,10 @@ func (exchange *fakeExchange) changeAndNotify(f func()) error {
 	})
 }
 
-func (exchange *fakeExchange) Announce(_ context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.EncryptedKeyCopy, err error) {
+func (exchange *fakeExchange) Announce(
+	_ context.Context,
+	self keyring.Node,
+) (nodes []keyring.Node, copies []keyring.EncryptedKeyCopy, err error) {
 	err = exchange.runUnlessUnavailable(func() {
 		exchange.nodes[self.ID] = self
 		nodes = slices.Collect(maps.Values(exchange.nodes))
@@ -131,9 +134,15 @@ func startTestNode(t *testing.T, exchange keyring.KeyExchange, dir string) *test
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan struct{})
-	go func() { r.Run(ctx); close(ended) }()
+	go func() {
+		r.Run(ctx)
+		close(ended)
+	}()
 	synctest.Wait() // NewKey waits only for the nodes that have announced themselves
-	return &testNode{r, dir, func() { cancel(); <-ended }}
+	return &testNode{r, dir, func() {
+		cancel()
+		<-ended
+	}}
 }
 
 func (s *testNode) wantKey(t *testing.T, name string, want keyring.Key) {
@@ -358,7 +367,10 @@ func TestEncryptDecrypt(t *testing.T) {
 		}
 	}
 	one, _ := k.KeyedHash("p1")
-	for _, x := range []func() ([]byte, error){func() ([]byte, error) { return k.KeyedHash("p2") }, func() ([]byte, error) { return other.KeyedHash("p1") }} {
+	for _, x := range []func() ([]byte, error){
+		func() ([]byte, error) { return k.KeyedHash("p2") },
+		func() ([]byte, error) { return other.KeyedHash("p1") },
+	} {
 		if got, err := x(); err != nil || bytes.Equal(got, one) {
 			t.Errorf("KeyedHash() = %x, %v, want a different value", got, err)
 		}

@@ -138,7 +138,9 @@ func (r *Ring) receiveKeys(copies []EncryptedKeyCopy) (toStore, toDelete []Encry
 		received = true
 		if lookupErr != nil {
 			if err := r.dir.save(c.KeyName, k); err != nil {
-				r.log.Error("cannot save a vote key to disk; the vote survives a node failure, but is lost after a power cut of all nodes", "err", err)
+				r.log.Error("cannot save a vote key to disk; the vote survives a node failure, but is lost after a power cut of all nodes",
+					"err", err,
+				)
 			}
 			r.add(c.KeyName, k, false)
 		}
@@ -202,7 +204,8 @@ func (r *Ring) distributeKeys(nodes []Node, copies []EncryptedKeyCopy, hasEnough
 			case sent:
 				allHaveIt = allHaveIt && len(c.Ciphertext) == 0
 				continue
-			case !entry.referencedByVote && !entry.createdByThisNode: // the vote may have ended, and the other nodes may have destroyed the key
+			case !entry.referencedByVote && !entry.createdByThisNode:
+				// the vote may have ended, and the other nodes may have destroyed the key
 				continue
 			}
 			allHaveIt = false

@@ -17,8 +17,10 @@ func TestRepeatedClearOfEmptyPageKeepsLaterStroke(t *testing.T) {
 			store := sqlitetest.New(t).Notes()
 			s := newService(store)
 			clearing := privatenotes.Command{
-				NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "k-clear",
-				Payload: meeting.ClearLayer{Item: "i", Document: "d", Page: 1},
+				NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"},
+				Client:     "c",
+				Command:    "k-clear",
+				Payload:    meeting.ClearLayer{Item: "i", Document: "d", Page: 1},
 			}
 			if _, err := s.Submit(t.Context(), clearing); err != nil {
 				t.Fatal(err)
@@ -67,8 +69,11 @@ func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
 	s := newService(sqlitetest.New(t).Notes())
 	savePage := func(id, after string, page int) error {
 		_, err := s.Submit(t.Context(), privatenotes.Command{
-			NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id, AfterCommandID: after,
-			Payload: meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}},
+			NotebookID:     privatenotes.NotebookID{Person: "an", Meeting: "m1"},
+			Client:         "c",
+			Command:        id,
+			AfterCommandID: after,
+			Payload:        meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}},
 		})
 		return err
 	}

@@ -15,8 +15,13 @@ import (
 func saveReadingPosition(t testing.TB, s *privatenotes.Service, id, document string, page int) {
 	t.Helper()
 	_, err := s.Submit(t.Context(), privatenotes.Command{
-		NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id,
-		Payload: meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Version: 1, Page: page}},
+		NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"},
+		Client:     "c",
+		Command:    id,
+		Payload: meeting.SaveReadingPosition{
+			Item:    "i",
+			PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Version: 1, Page: page},
+		},
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -52,7 +57,10 @@ func TestReadingPositionsAreCompacted(t *testing.T) {
 	if err != nil || len(saved.Entries) > 26+3 {
 		t.Fatalf("%d entries are left, %v", len(saved.Entries), err)
 	}
-	for name, s := range map[string]*privatenotes.Service{"started again": newService(store), "without its snapshot": newService(noSnapshotStore{store})} {
+	for name, s := range map[string]*privatenotes.Service{
+		"started again":        newService(store),
+		"without its snapshot": newService(noSnapshotStore{store}),
+	} {
 		for n := turns - 3; n < turns; n++ {
 			if got := lastPage(t, s, fmt.Sprint("d", n%3)); got != n%500+1 {
 				t.Errorf("%s: last at %d, want %d", name, got, n%500+1)

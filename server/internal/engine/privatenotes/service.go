@@ -255,9 +255,17 @@ func (s *Service) Subscribe(ctx context.Context, sub Subscriber, position protoc
 }
 
 func (s *Service) catchUpMessage(book *notebook, position protocol.Position) (protocol.Message, error) {
-	m := protocol.Message{Type: protocol.TypeStream, Stream: position.Stream, Epoch: s.config.Epoch.Name(), Seq: book.seq}
+	m := protocol.Message{
+		Type:   protocol.TypeStream,
+		Stream: position.Stream,
+		Epoch:  s.config.Epoch.Name(),
+		Seq:    book.seq,
+	}
 	n := book.seq - position.Seq
-	if position.Epoch == m.Epoch && position.Seq > 0 && position.Seq <= book.seq && n <= min(uint64(len(book.recentEvents)), protocol.MaxResume) {
+	if position.Epoch == m.Epoch &&
+		position.Seq > 0 &&
+		position.Seq <= book.seq &&
+		n <= min(uint64(len(book.recentEvents)), protocol.MaxResume) {
 		if missed := book.recentEvents[uint64(len(book.recentEvents))-n:]; protocol.TotalBodySize(missed) <= protocol.MaxResumeSize {
 			m.Events = slices.Clone(missed)
 			return m, nil
@@ -421,8 +429,13 @@ func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds
 	book.trackReadingPosition(*event, e.Seq)
 	for sub := range book.subscribers {
 		sub.Send(protocol.Message{
-			Type: protocol.TypeEvent, Stream: protocol.PrivateStream(book.id.Meeting), Seq: recent.Seq,
-			Command: recent.Command, At: recent.At, By: recent.By, Body: recent.Body,
+			Type:    protocol.TypeEvent,
+			Stream:  protocol.PrivateStream(book.id.Meeting),
+			Seq:     recent.Seq,
+			Command: recent.Command,
+			At:      recent.At,
+			By:      recent.By,
+			Body:    recent.Body,
 		})
 	}
 	book.eventsSinceSnapshot++

@@ -63,8 +63,14 @@ func addStroke(t testing.TB, s *privatenotes.Service, person, id string) error {
 		t.Fatal(err)
 	}
 	_, err = s.Submit(t.Context(), privatenotes.Command{
-		NotebookID: privatenotes.NotebookID{Person: person, Meeting: "m1"}, Client: "c", Command: "k-" + id,
-		Payload: meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed}},
+		NotebookID: privatenotes.NotebookID{Person: person, Meeting: "m1"},
+		Client:     "c",
+		Command:    "k-" + id,
+		Payload: meeting.AddStroke{
+			Item:     "i",
+			Document: "d",
+			Stroke:   ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed},
+		},
 	})
 	return err
 }
@@ -121,9 +127,13 @@ func TestSubscriptionResumesFromPosition(t *testing.T) {
 			at     protocol.Position
 			events int // -1 expects a snapshot
 		}{
-			{protocol.Position{Epoch: "e1", Seq: all - 7}, 7}, {protocol.Position{Epoch: "e1", Seq: all}, 0},
-			{protocol.Position{Epoch: "e1", Seq: 3}, -1}, {protocol.Position{Epoch: "e0", Seq: all - 7}, -1},
-			{protocol.Position{}, -1}, {protocol.Position{Epoch: "e1", Seq: all + 5}, -1}, {protocol.Position{Epoch: "e1", Seq: 1 << 63}, -1},
+			{protocol.Position{Epoch: "e1", Seq: all - 7}, 7},
+			{protocol.Position{Epoch: "e1", Seq: all}, 0},
+			{protocol.Position{Epoch: "e1", Seq: 3}, -1},
+			{protocol.Position{Epoch: "e0", Seq: all - 7}, -1},
+			{protocol.Position{}, -1},
+			{protocol.Position{Epoch: "e1", Seq: all + 5}, -1},
+			{protocol.Position{Epoch: "e1", Seq: 1 << 63}, -1},
 		} {
 			m := subscribe(t, s, &fakeSubscriber{person: "an"}, c.at)
 			if m.Seq != all || c.events >= 0 && (len(m.Events) != c.events || len(m.Snapshot) > 0) || c.events < 0 && len(m.Snapshot) == 0 {
@@ -152,7 +162,12 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 	last := 0
 	submit := func(c meeting.Command) {
 		last++
-		_, err := s.Submit(t.Context(), privatenotes.Command{NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: fmt.Sprint("k", last), Payload: c})
+		_, err := s.Submit(t.Context(), privatenotes.Command{
+			NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"},
+			Client:     "c",
+			Command:    fmt.Sprint("k", last),
+			Payload:    c,
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -174,8 +189,12 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 func TestCommandsAreIdempotent(t *testing.T) {
 	store := sqlitetest.New(t).Notes()
 	s := newService(store)
-	erase := privatenotes.Command{NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: "erase",
-		Payload: meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{"s1"}}}
+	erase := privatenotes.Command{
+		NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"},
+		Client:     "c",
+		Command:    "erase",
+		Payload:    meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{"s1"}},
+	}
 	if err := addStroke(t, s, "an", "s1"); err != nil {
 		t.Fatal(err)
 	}
@@ -230,7 +249,11 @@ type loadCountingStore struct {
 	loads *int
 }
 
-func (c loadCountingStore) Load(ctx context.Context, book privatenotes.NotebookID, reducerVersion int) (privatenotes.StoredNotebook, error) {
+func (c loadCountingStore) Load(
+	ctx context.Context,
+	book privatenotes.NotebookID,
+	reducerVersion int,
+) (privatenotes.StoredNotebook, error) {
 	*c.loads++
 	return c.Store.Load(ctx, book, reducerVersion)
 }

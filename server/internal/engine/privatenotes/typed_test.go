@@ -19,8 +19,16 @@ func TestTypedNotesSurviveEviction(t *testing.T) {
 	for round := range 2 {
 		id := fmt.Sprint("n", round)
 		for i := range people {
-			_, err := s.Submit(t.Context(), privatenotes.Command{NotebookID: privatenotes.NotebookID{Person: fmt.Sprint("p", i), Meeting: "m1"}, Client: "c", Command: id,
-				Payload: meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Note, Ink: at, Text: fmt.Sprint(i)}}})
+			_, err := s.Submit(t.Context(), privatenotes.Command{
+				NotebookID: privatenotes.NotebookID{Person: fmt.Sprint("p", i), Meeting: "m1"},
+				Client:     "c",
+				Command:    id,
+				Payload: meeting.AddStroke{
+					Item:     "i",
+					Document: "d",
+					Stroke:   ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Note, Ink: at, Text: fmt.Sprint(i)},
+				},
+			})
 			if err != nil {
 				t.Fatal(err)
 			}

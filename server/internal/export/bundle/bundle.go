@@ -128,7 +128,13 @@ func (w *Writer) AddLog(folder string, entries []engine.LogEntry, withheld int) 
 	log := Log{Folder: path.Dir(file), Events: len(entries), Withheld: withheld}
 	err := w.Add(file, func(out io.Writer) error {
 		for _, e := range entries {
-			event, err := json.Marshal(loggedEvent{e.Stream, protocol.Event{Seq: e.Seq, At: e.At, By: e.By, For: e.For, Body: e.Body}})
+			event, err := json.Marshal(loggedEvent{e.Stream, protocol.Event{
+				Seq:  e.Seq,
+				At:   e.At,
+				By:   e.By,
+				For:  e.For,
+				Body: e.Body,
+			}})
 			if err != nil {
 				return err
 			}

@@ -10,10 +10,21 @@ import (
 
 func TestShortenedPathsFitAndStayDistinct(t *testing.T) {
 	seen := map[string]bool{}
-	for _, long := range []string{strings.Repeat("a", 200), strings.Repeat("a", 201), strings.Repeat("Báo cáo quý ", 20), strings.Repeat("𡨸", 99)} {
+	for _, long := range []string{
+		strings.Repeat("a", 200),
+		strings.Repeat("a", 201),
+		strings.Repeat("Báo cáo quý ", 20),
+		strings.Repeat("𡨸", 99),
+	} {
 		folder := `C:\Users\` + strings.Repeat("u", 20) + `\Downloads\` + strings.TrimSuffix(ZIPName(long+".zip"), ".zip") + ` (10)\`
-		for _, layout := range []string{"meetings/*/submissions/*/*.mhtml", "opinions/*/documents/*/*_v1.pdf", "opinions/*/documents/*/*_v2.pdf",
-			"meetings/*/official/*_ban-dien-tu.pdf", "meetings/*/ballots/*.*.json", "tasks/originals/*/*.docx"} {
+		for _, layout := range []string{
+			"meetings/*/submissions/*/*.mhtml",
+			"opinions/*/documents/*/*_v1.pdf",
+			"opinions/*/documents/*/*_v2.pdf",
+			"meetings/*/official/*_ban-dien-tu.pdf",
+			"meetings/*/ballots/*.*.json",
+			"tasks/originals/*/*.docx",
+		} {
 			got := shortenPath(strings.ReplaceAll(layout, "*", long))
 			keepsEnd, _ := path.Match(strings.Replace(layout, "*.*", "*", 1), got)
 			if !keepsEnd || seen[got] || utf16Length(folder+got) > 259 || shortenPath(got) != got {

@@ -75,7 +75,12 @@ func (v *verifier) checkLogs() {
 		}
 	}
 	if partial > 0 {
-		v.Unchecked = append(v.Unchecked, fmt.Sprintf("%s against the events, in %d of %d logs: events were withheld, or another program version wrote it", StateName, partial, len(listed)))
+		v.Unchecked = append(v.Unchecked, fmt.Sprintf(
+			"%s against the events, in %d of %d logs: events were withheld, or another program version wrote it",
+			StateName,
+			partial,
+			len(listed),
+		))
 	}
 	for _, name := range v.paths {
 		if base := path.Base(name); (base == StateName || base == eventsName) && strings.Count(name, "/") <= 2 && !listed[path.Dir(name)] {
@@ -103,7 +108,14 @@ func (v *verifier) readLog(log Log) (entries []engine.LogEntry, ok bool) {
 		}
 		head = line.Hash
 		lastSeq[e.Stream] = e.Seq
-		entries = append(entries, engine.LogEntry{Stream: e.Stream, Seq: e.Seq, At: e.At, By: e.By, For: e.For, Body: e.Body})
+		entries = append(entries, engine.LogEntry{
+			Stream: e.Stream,
+			Seq:    e.Seq,
+			At:     e.At,
+			By:     e.By,
+			For:    e.For,
+			Body:   e.Body,
+		})
 	}
 	if ok && (head != log.Head || len(entries) != log.Events) {
 		v.AddProblem("%q does not end where the manifest says", name)
@@ -276,7 +288,12 @@ func secretVotes(log Log, contents map[meeting.ItemID]meeting.Content, entries [
 			out[BallotListPath(log.Folder, item, body.Vote)] = vote
 		case meeting.VoteAnnounced:
 			name := BallotListPath(log.Folder, item, body.Vote)
-			out[name] = secretVote{item, meeting.Voting{ID: body.Vote, Key: out[name].Key, Digest: body.Digest, Result: body.Result}}
+			out[name] = secretVote{item, meeting.Voting{
+				ID:     body.Vote,
+				Key:    out[name].Key,
+				Digest: body.Digest,
+				Result: body.Result,
+			}}
 		}
 	}
 	maps.DeleteFunc(out, func(_ string, vote secretVote) bool { return vote.Digest == "" })
@@ -292,7 +309,9 @@ func (v *verifier) checkBallots(folder, meetingID string, votes map[string]secre
 		}
 		v.BallotLists++
 		vote := votes[name]
-		if list.Vote != engine.VoteNameInBallotBox(meetingID, vote.item, vote.ID) || list.Digest != vote.Digest || base64.StdEncoding.EncodeToString(list.Key) != vote.Key {
+		if list.Vote != engine.VoteNameInBallotBox(meetingID, vote.item, vote.ID) ||
+			list.Digest != vote.Digest ||
+			base64.StdEncoding.EncodeToString(list.Key) != vote.Key {
 			v.AddProblem("%q: these are not the ballots that the events name", name)
 		}
 		list.Result = vote.Result

@@ -65,7 +65,13 @@ func (s Summary) FileName() string { return protocol.SanitizeFileName("Ghi chú 
 // Write writes the PDF.
 func (s Summary) Write(ctx context.Context, to io.Writer, files Files) error {
 	// Only the sans font has the symbols and scripts that notes may contain.
-	options := typeset.Options{Title: "Ghi chú: " + s.Title, Author: s.Author, Date: s.At, BodySize: bodySize, Sans: true}
+	options := typeset.Options{
+		Title:    "Ghi chú: " + s.Title,
+		Author:   s.Author,
+		Date:     s.At,
+		BodySize: bodySize,
+		Sans:     true,
+	}
 	w := writer{Doc: typeset.New(options), files: files}
 	w.text("GHI CHÚ CÁ NHÂN\n"+s.Title, typeset.ParagraphStyle{Style: "B", Size: 14, Align: "C"})
 	w.text(fmt.Sprintf("Người ghi: %s. Lưu lúc %s.", s.Author, datefmt.TimeAndDate(s.At.In(workday.VietnamTimeZone))),

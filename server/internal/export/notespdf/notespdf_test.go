@@ -35,8 +35,11 @@ func TestLongSummaryLabelsEntriesAndCountsWhatItOmits(t *testing.T) {
 	d := notesummary.Document{Title: strings.Repeat("W", 200)}
 	mark.Ink, _ = ink.Box{MaxX: 90, MaxY: 12}.Pack()
 	for n := range maxPages + 7 {
-		d.Pages = append(d.Pages, notesummary.Page{PageRef: meeting.PageRef{Version: 1, Page: n + 1}, Strokes: []ink.Stroke{mark},
-			IsOnOldVersion: true})
+		d.Pages = append(d.Pages, notesummary.Page{
+			PageRef:        meeting.PageRef{Version: 1, Page: n + 1},
+			Strokes:        []ink.Stroke{mark},
+			IsOnOldVersion: true,
+		})
 	}
 	item := notesummary.Item{Title: d.Title, SpeakingNote: strings.Repeat("speech 😀 漢\n\n", 200), Documents: []notesummary.Document{d}}
 	var pdf bytes.Buffer
@@ -46,7 +49,13 @@ func TestLongSummaryLabelsEntriesAndCountsWhatItOmits(t *testing.T) {
 	cmd := exec.CommandContext(t.Context(), "pdftotext", "-", "-")
 	cmd.Stdin = &pdf
 	text, err := cmd.Output()
-	for phrase, want := range map[string]int{"speech": 200, "quoted": maxPages / 2, "máy nhận dạng": maxPages / 2, "bản 1": maxPages, "xem 7 trang": 1} {
+	for phrase, want := range map[string]int{
+		"speech":        200,
+		"quoted":        maxPages / 2,
+		"máy nhận dạng": maxPages / 2,
+		"bản 1":         maxPages,
+		"xem 7 trang":   1,
+	} {
 		if got := strings.Count(string(text), phrase); got != want {
 			t.Errorf("%q appears %d times, want %d (error %v)", phrase, got, want, err)
 		}

@@ -32,7 +32,11 @@ func testOffice() Office {
 			{Person: "an", Unit: "old", Title: "Phó phòng", Period: org.Period{Until: "2025-06-30"}}, {Person: "binh", Unit: "top"},
 			{Person: "guest", Unit: "top", Title: "Chuyên gia"}},
 	})
-	return Office{Roster: s, Scope: org.Scope{Everything: true, Today: "2026-12-01"}, Contacts: map[roster.PersonID]roster.Contact{"an": {Phone: "0912345678"}}}
+	return Office{
+		Roster:   s,
+		Scope:    org.Scope{Everything: true, Today: "2026-12-01"},
+		Contacts: map[roster.PersonID]roster.Contact{"an": {Phone: "0912345678"}},
+	}
 }
 
 func (o Office) previewFile(data []byte) (protocol.ImportPreview, error) {
@@ -61,8 +65,13 @@ func describe(r protocol.ImportRow) string {
 	for _, effect := range []struct {
 		has  bool
 		text string
-	}{{r.NewUnit, "+unit"}, {r.NewPerson, "+person"}, {r.Contact != roster.Contact{}, "contact " + r.Contact.Phone}, {r.Replaces.Unit != "", "-position"},
-		{r.Position.Unit != "", fmt.Sprintf("+position %s..%s", r.Position.From, r.Position.Until)}} {
+	}{
+		{r.NewUnit, "+unit"},
+		{r.NewPerson, "+person"},
+		{r.Contact != roster.Contact{}, "contact " + r.Contact.Phone},
+		{r.Replaces.Unit != "", "-position"},
+		{r.Position.Unit != "", fmt.Sprintf("+position %s..%s", r.Position.From, r.Position.Until)},
+	} {
 		if effect.has {
 			out += " " + effect.text
 		}
@@ -73,7 +82,11 @@ func describe(r protocol.ImportRow) string {
 // checkRows previews rows whose first cell is the expected description.
 func checkRows(t *testing.T, o Office, rows ...[]any) protocol.ImportPreview {
 	t.Helper()
-	head := [][]any{{"DANH SÁCH CÁN BỘ"}, {}, {"Ghi chú", "HỌ VÀ TÊN", "Chức vụ", "Don vi", "Từ ngày", "Đến ngày", "Mã", "Điện thoại", "Thứ tự"}}
+	head := [][]any{
+		{"DANH SÁCH CÁN BỘ"},
+		{},
+		{"Ghi chú", "HỌ VÀ TÊN", "Chức vụ", "Don vi", "Từ ngày", "Đến ngày", "Mã", "Điện thoại", "Thứ tự"},
+	}
 	got, err := o.previewFile(workbook(t, append(head, rows...)...))
 	if err != nil || len(got.Rows) != len(rows) {
 		t.Fatalf("%+v, %v", got, err)
@@ -88,14 +101,26 @@ func checkRows(t *testing.T, o Office, rows ...[]any) protocol.ImportPreview {
 
 func TestPreviewReportsEachRow(t *testing.T) { // [U9]
 	got := checkRows(t, testOffice(),
-		[]any{"+unit +person contact 0987654321 +position 2026-03-02..", "Vũ Thị Chi", "Chuyên viên", "UBND xã > Văn phòng > Văn thư", time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC), "", "cb1", 987654321},
+		[]any{
+			"+unit +person contact 0987654321 +position 2026-03-02..",
+			"Vũ Thị Chi",
+			"Chuyên viên",
+			"UBND xã > Văn phòng > Văn thư",
+			time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC),
+			"",
+			"cb1",
+			987654321,
+		},
 		[]any{"+position 2026-04-05..", "Vũ Thị Chi", "Tổ phó", "Phòng Kinh tế > Tổ 1", "5/4/2026", "", "cb1"},
 		[]any{"ambiguous_person", "Vũ Thị Chi", "", "UBND xã"},
 		[]any{"+person +position ..", "Vũ Thị Chi", "", "UBND xã", "", "", "cb2"},
 		[]any{"", "vũ thị chi", "", "ubnd xã"},
 		[]any{"", "Lê Văn An", "Trưởng phòng", "Phòng Kinh tế", "2025-07-01"},
 		[]any{"overlap", "Lê Văn An", "Trưởng phòng", "Phòng Kinh tế", "1/1/2026"},
-		[]any{"contact 0911111111 -position +position 2025-07-01..2026-12-31", "Lê Văn An", "Trưởng phòng", "Phòng Kinh tế", "01/07/2025", "31/12/2026", "an", "0911 111 111"},
+		[]any{
+			"contact 0911111111 -position +position 2025-07-01..2026-12-31", "Lê Văn An", "Trưởng phòng",
+			"Phòng Kinh tế", "01/07/2025", "31/12/2026", "an", "0911 111 111",
+		},
 		[]any{"ambiguous_person", "Lê Văn An", "", "Trạm y tế"},
 		[]any{"+person +position ..", "Lê Văn An", "", "UBND xã", "", "", "mới"},
 		[]any{"id", "Người khác", "", "UBND xã", "", "", "an"},
@@ -168,7 +193,11 @@ func TestUnusableWorkbooks(t *testing.T) {
 	long := make([][]any, protocol.MaxImportRows+1)
 	long[0] = []any{"Họ và tên"}
 	long[protocol.MaxImportRows] = []any{"An"}
-	for want, data := range map[error][]byte{ErrUnreadable: []byte("a,b"), ErrNoHeader: workbook(t, []any{"An"}), ErrTooManyRows: workbook(t, long...)} {
+	for want, data := range map[error][]byte{
+		ErrUnreadable:  []byte("a,b"),
+		ErrNoHeader:    workbook(t, []any{"An"}),
+		ErrTooManyRows: workbook(t, long...),
+	} {
 		if _, err := testOffice().previewFile(data); !errors.Is(err, want) {
 			t.Errorf("got %v, want %v", err, want)
 		}
@@ -189,9 +218,20 @@ func BenchmarkExportAndPreview(b *testing.B) {
 	for i := range roster.MaxPeople {
 		id := roster.PersonID(fmt.Sprintf("%036d", i))
 		unit := org.UnitID(fmt.Sprintf("%036d", i/25))
-		o.Roster.People[id] = roster.Person{ID: id, Kind: roster.KindPerson, Name: "Nguyễn Văn " + strconv.Itoa(i), Position: "Chuyên viên", Unit: "Phòng Kinh tế"}
+		o.Roster.People[id] = roster.Person{
+			ID:       id,
+			Kind:     roster.KindPerson,
+			Name:     "Nguyễn Văn " + strconv.Itoa(i),
+			Position: "Chuyên viên",
+			Unit:     "Phòng Kinh tế",
+		}
 		change.Units = append(change.Units, org.Unit{ID: unit, Name: "Phòng " + strconv.Itoa(i/25)})
-		change.Positions = append(change.Positions, org.Position{Person: id, Unit: unit, Title: "Chuyên viên", Period: org.Period{From: "2025-07-01"}})
+		change.Positions = append(change.Positions, org.Position{
+			Person: id,
+			Unit:   unit,
+			Title:  "Chuyên viên",
+			Period: org.Period{From: "2025-07-01"},
+		})
 	}
 	before, _ := o.Roster.Snapshot()
 	o.Roster.Org = org.Apply(org.State{}, change)

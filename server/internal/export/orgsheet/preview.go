@@ -65,9 +65,18 @@ func shorten(cell string) string {
 
 func newPlanner(o Office) *planner {
 	structure := o.Roster.Org
-	p := &planner{Office: o, unitsByName: map[string][]org.Unit{}, matcher: roster.NewMatcher(structure, o.Roster.SortedPeople()),
-		hasCode: map[roster.PersonID]bool{}, isListed: map[org.Position]bool{}, peopleByCode: map[string]roster.Person{},
-		positions: map[roster.PersonID][]org.Position{}, depthByUnit: map[org.UnitID]int{}, personCount: len(o.Roster.People), positionCount: len(structure.Positions)}
+	p := &planner{
+		Office:        o,
+		unitsByName:   map[string][]org.Unit{},
+		matcher:       roster.NewMatcher(structure, o.Roster.SortedPeople()),
+		hasCode:       map[roster.PersonID]bool{},
+		isListed:      map[org.Position]bool{},
+		peopleByCode:  map[string]roster.Person{},
+		positions:     map[roster.PersonID][]org.Position{},
+		depthByUnit:   map[org.UnitID]int{},
+		personCount:   len(o.Roster.People),
+		positionCount: len(structure.Positions),
+	}
 	for _, id := range append(structure.Descendants(""), "") {
 		if structure.MayManage(o.Scope, id) {
 			p.depthByUnit[id] = len(structure.Path(id))
@@ -116,7 +125,9 @@ func (p *planner) planRow(cells [columnCount]string) (row protocol.ImportRow, pr
 		p.personCount++
 	}
 	if row.Position.Person != "" {
-		p.positions[who.ID] = append(slices.DeleteFunc(p.positions[who.ID], func(x org.Position) bool { return x == row.Replaces }), row.Position)
+		p.positions[who.ID] = append(slices.DeleteFunc(p.positions[who.ID], func(x org.Position) bool {
+			return x == row.Replaces
+		}), row.Position)
 		p.positionCount++
 	}
 	return row, ""
@@ -217,7 +228,12 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 	}
 	from, okFrom := parseDate(cells[fromColumn], p.uses1904)
 	until, okUntil := parseDate(cells[untilColumn], p.uses1904)
-	position := org.Position{Person: row.Person.ID, Unit: unit.ID, Title: written.Position, Period: org.Period{From: from, Until: until}}
+	position := org.Position{
+		Person: row.Person.ID,
+		Unit:   unit.ID,
+		Title:  written.Position,
+		Period: org.Period{From: from, Until: until},
+	}
 	if !okFrom || !okUntil || !position.IsValid() {
 		return row, "dates"
 	}
@@ -232,7 +248,12 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 
 // parsePerson returns the person as written in the row, with a new ID.
 func (p *planner) parsePerson(cells [columnCount]string, unit org.Unit) (person roster.Person, problem rowError) {
-	person = roster.Person{ID: roster.PersonID(uuid.NewString()), Kind: roster.KindPerson, Unit: unit.Name, Order: min(p.lastOrder+10, roster.MaxOrder)}
+	person = roster.Person{
+		ID:    roster.PersonID(uuid.NewString()),
+		Kind:  roster.KindPerson,
+		Unit:  unit.Name,
+		Order: min(p.lastOrder+10, roster.MaxOrder),
+	}
 	var ok bool
 	person.Name, person.Honorific = roster.ParseName(cells[nameColumn], cells[honorificColumn])
 	if person.Name, ok = text.CleanLine(person.Name, 1, roster.MaxName); !ok {

@@ -129,7 +129,12 @@ func (o Office) Export(w io.Writer) error {
 		header = append(header, excelize.Cell{StyleID: bold, Value: c.headings[0]})
 		err = errors.Join(err, out.SetColWidth(i+1, i+1, c.width))
 	}
-	err = errors.Join(err, out.SetPanes(&excelize.Panes{Freeze: true, YSplit: 1, TopLeftCell: "A2", ActivePane: "bottomLeft"}))
+	err = errors.Join(err, out.SetPanes(&excelize.Panes{
+		Freeze:      true,
+		YSplit:      1,
+		TopLeftCell: "A2",
+		ActivePane:  "bottomLeft",
+	}))
 	for n, row := range append([][]any{header}, o.exportRows()...) {
 		for i, value := range row {
 			if day, ok := value.(org.Date); ok {
@@ -168,7 +173,10 @@ func Read(data []byte) (out Sheet, err error) {
 			err = fmt.Errorf("%w: %v", ErrUnreadable, cause)
 		}
 	}()
-	f, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{UnzipSizeLimit: maxUnpackedBytes, UnzipXMLSizeLimit: maxUnpackedBytes})
+	f, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{
+		UnzipSizeLimit:    maxUnpackedBytes,
+		UnzipXMLSizeLimit: maxUnpackedBytes,
+	})
 	if err != nil {
 		return out, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}

@@ -18,16 +18,24 @@ const meetingPrefix = "phonghop:"
 func (w *Writer) newMETS(id string) *node {
 	d := w.dossier
 	software, version, _ := strings.Cut(d.Software, " ")
-	return element("mets", "xmlns", "http://www.loc.gov/METS/", "xmlns:csip", "https://DILCIS.eu/XML/METS/CSIPExtensionMETS",
+	return element(
+		"mets", "xmlns", "http://www.loc.gov/METS/", "xmlns:csip", "https://DILCIS.eu/XML/METS/CSIPExtensionMETS",
 		"xmlns:xlink", "http://www.w3.org/1999/xlink", "xmlns:xsi", "http://www.w3.org/2001/XMLSchema-instance",
 		"xsi:schemaLocation", "http://www.loc.gov/METS/ https://www.loc.gov/standards/mets/version112/mets.xsd",
-		"OBJID", id, "LABEL", d.Title, "TYPE", "Mixed", "csip:CONTENTINFORMATIONTYPE", "MIXED", "PROFILE", "https://earksip.dilcis.eu/profile/E-ARK-SIP.xml").
-		add(element("metsHdr", "CREATEDATE", w.created(), "LASTMODDATE", w.created(), "RECORDSTATUS", "NEW", "csip:OAISPACKAGETYPE", "SIP").add(
-			element("agent", "ROLE", "CREATOR", "TYPE", "OTHER", "OTHERTYPE", "SOFTWARE").
-				add(element("name").withText(software), element("note", "csip:NOTETYPE", "SOFTWARE VERSION").withText(version)),
-			element("agent", "ROLE", "CREATOR", "TYPE", "ORGANIZATION").
-				add(element("name").withText(d.Office), element("note", "csip:NOTETYPE", "IDENTIFICATIONCODE").withText(d.OfficeCode)),
-			element("altRecordID", "TYPE", "REFERENCECODE").withText(meetingPrefix+d.Meeting)))
+		"OBJID", id, "LABEL", d.Title, "TYPE", "Mixed", "csip:CONTENTINFORMATIONTYPE", "MIXED", "PROFILE",
+		"https://earksip.dilcis.eu/profile/E-ARK-SIP.xml",
+	).
+		add(
+			element(
+				"metsHdr", "CREATEDATE", w.created(), "LASTMODDATE", w.created(), "RECORDSTATUS", "NEW",
+				"csip:OAISPACKAGETYPE", "SIP",
+			).add(
+				element("agent", "ROLE", "CREATOR", "TYPE", "OTHER", "OTHERTYPE", "SOFTWARE").
+					add(element("name").withText(software), element("note", "csip:NOTETYPE", "SOFTWARE VERSION").withText(version)),
+				element("agent", "ROLE", "CREATOR", "TYPE", "ORGANIZATION").
+					add(element("name").withText(d.Office), element("note", "csip:NOTETYPE", "IDENTIFICATIONCODE").withText(d.OfficeCode)),
+				element("altRecordID", "TYPE", "REFERENCECODE").withText(meetingPrefix+d.Meeting)),
+		)
 }
 
 func (w *Writer) created() string { return w.dossier.Created.Format(time.RFC3339) }
@@ -42,7 +50,18 @@ func (w *Writer) fileAttributes(f hashzip.File) []string {
 	if path.Ext(f.Path) == ".pdf" {
 		mediaType = "application/pdf"
 	}
-	return []string{"MIMETYPE", mediaType, "SIZE", strconv.FormatInt(f.Bytes, 10), "CREATED", w.created(), "CHECKSUM", strings.ToUpper(f.SHA256), "CHECKSUMTYPE", "SHA-256"}
+	return []string{
+		"MIMETYPE",
+		mediaType,
+		"SIZE",
+		strconv.FormatInt(f.Bytes, 10),
+		"CREATED",
+		w.created(),
+		"CHECKSUM",
+		strings.ToUpper(f.SHA256),
+		"CHECKSUMTYPE",
+		"SHA-256",
+	}
 }
 
 func (w *Writer) descriptionSection(id string, f hashzip.File, folder string) *node {
@@ -51,11 +70,13 @@ func (w *Writer) descriptionSection(id string, f hashzip.File, folder string) *n
 }
 
 func (w *Writer) fileElement(f hashzip.File, folder string, attributes ...string) *node {
-	return element("file", slices.Concat([]string{"ID", newID()}, attributes, w.fileAttributes(f))...).add(element("FLocat", location(f, folder)...))
+	return element("file", slices.Concat([]string{"ID", newID()}, attributes, w.fileAttributes(f))...).
+		add(element("FLocat", location(f, folder)...))
 }
 
 func structMap(label string, divisions ...*node) *node {
-	return element("structMap", "ID", newID(), "TYPE", "PHYSICAL", "LABEL", "CSIP").add(element("div", "ID", newID(), "LABEL", label).add(divisions...))
+	return element("structMap", "ID", newID(), "TYPE", "PHYSICAL", "LABEL", "CSIP").
+		add(element("div", "ID", newID(), "LABEL", label).add(divisions...))
 }
 
 func (w *Writer) rootMETS(description hashzip.File, schemas []hashzip.File, representation hashzip.File) []byte {
@@ -70,10 +91,14 @@ func (w *Writer) rootMETS(description hashzip.File, schemas []hashzip.File, repr
 	}
 	return w.newMETS(w.id).add(w.descriptionSection(descriptionID, description, folder),
 		element("fileSec", "ID", newID()).add(schemaGroup,
-			element("fileGrp", "ID", representationID, "USE", use, "csip:CONTENTINFORMATIONTYPE", "MIXED").add(w.fileElement(representation, folder))),
+			element("fileGrp", "ID", representationID, "USE", use, "csip:CONTENTINFORMATIONTYPE", "MIXED").
+				add(w.fileElement(representation, folder))),
 		structMap(w.id, element("div", "ID", newID(), "LABEL", "Metadata", "DMDID", descriptionID),
 			element("div", "ID", newID(), "LABEL", "Schemas").add(element("fptr", "FILEID", schemasID)),
-			element("div", "ID", newID(), "LABEL", use).add(element("mptr", append(location(representation, folder), "xlink:title", representationID)...)))).document()
+			element("div", "ID", newID(), "LABEL", use).add(element(
+				"mptr",
+				append(location(representation, folder), "xlink:title", representationID)...,
+			)))).document()
 }
 
 func (w *Writer) representationMETS() []byte {

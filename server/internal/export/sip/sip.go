@@ -98,7 +98,10 @@ func (w *Writer) Close() (err error) {
 	}
 	fields := w.dossierFields()
 	description := add(descriptionPath, fields.xml())
-	schemas := []hashzip.File{add("schemas/EAD.xsd", fields.schema()), add("schemas/EAD_DOC.xsd", w.documentFields(Document{}, "", "").schema())}
+	schemas := []hashzip.File{
+		add("schemas/EAD.xsd", fields.schema()),
+		add("schemas/EAD_DOC.xsd", w.documentFields(Document{}, "", "").schema()),
+	}
 	representation := add(representationPath+metsName, w.representationMETS())
 	add(metsName, w.rootMETS(description, schemas, representation))
 	if err != nil {
@@ -137,11 +140,29 @@ func (d Document) confidence() string {
 }
 
 func (w *Writer) documentFields(d Document, id, format string) fieldList {
-	return fieldList{{"docId", id}, {"docCode", fmt.Sprintf("%s.%07d", w.dossier.FileCode, len(w.documents)+1)},
-		{"maintenance", fmt.Sprintf("%02d", w.dossier.Retention)}, {"typeName", typeCode(d.Kind)}, {"codeNumber", d.Number}, {"codeNotation", d.Symbol},
-		{"issuedDate", datefmt.Date(d.Date.In(w.dossier.Created.Location()))}, {"organName", d.Issuer}, {"subject", d.Subject}, {"language", vietnamese},
-		{"numberOfPage", strconv.Itoa(d.Pages)}, {"inforSign"}, {"keyword"}, {"mode", d.mode()}, {"confidenceLevel", d.confidence()}, {"autograph"},
-		{"format", format}, {"riskRecovery", no}, {"riskRecoveryStatus"}, {"process", no}, {"description", d.Remark}}
+	return fieldList{
+		{"docId", id},
+		{"docCode", fmt.Sprintf("%s.%07d", w.dossier.FileCode, len(w.documents)+1)},
+		{"maintenance", fmt.Sprintf("%02d", w.dossier.Retention)},
+		{"typeName", typeCode(d.Kind)},
+		{"codeNumber", d.Number},
+		{"codeNotation", d.Symbol},
+		{"issuedDate", datefmt.Date(d.Date.In(w.dossier.Created.Location()))},
+		{"organName", d.Issuer},
+		{"subject", d.Subject},
+		{"language", vietnamese},
+		{"numberOfPage", strconv.Itoa(d.Pages)},
+		{"inforSign"},
+		{"keyword"},
+		{"mode", d.mode()},
+		{"confidenceLevel", d.confidence()},
+		{"autograph"},
+		{"format", format},
+		{"riskRecovery", no},
+		{"riskRecoveryStatus"},
+		{"process", no},
+		{"description", d.Remark},
+	}
 }
 
 func (w *Writer) dossierFields() fieldList {
@@ -157,10 +178,26 @@ func (w *Writer) dossierFields() fieldList {
 			confidence = mixed
 		}
 	}
-	return fieldList{{"fileCode", d.FileCode}, {"title", d.Title}, {"maintenance", fmt.Sprintf("%02d", d.Retention)}, {"mode", mode}, {"language", vietnamese},
-		{"startDate", datefmt.Date(d.Start.In(w.dossier.Created.Location()))}, {"endDate", datefmt.Date(d.End.In(w.dossier.Created.Location()))}, {"keyword"}, {"totalDoc", strconv.Itoa(len(w.documents))}, {"numberOfPaper"},
-		{"numberOfPage", strconv.Itoa(pages)}, {"format", "PDF"}, {"inforSign"}, {"confidenceLevel", confidence}, {"paperFileCode"},
-		{"riskRecovery", no}, {"riskRecoveryStatus"}, {"description"}}
+	return fieldList{
+		{"fileCode", d.FileCode},
+		{"title", d.Title},
+		{"maintenance", fmt.Sprintf("%02d", d.Retention)},
+		{"mode", mode},
+		{"language", vietnamese},
+		{"startDate", datefmt.Date(d.Start.In(w.dossier.Created.Location()))},
+		{"endDate", datefmt.Date(d.End.In(w.dossier.Created.Location()))},
+		{"keyword"},
+		{"totalDoc", strconv.Itoa(len(w.documents))},
+		{"numberOfPaper"},
+		{"numberOfPage", strconv.Itoa(pages)},
+		{"format", "PDF"},
+		{"inforSign"},
+		{"confidenceLevel", confidence},
+		{"paperFileCode"},
+		{"riskRecovery", no},
+		{"riskRecoveryStatus"},
+		{"description"},
+	}
 }
 
 // fieldList holds the names and values of a description, in the Circular's order.

@@ -233,7 +233,8 @@ func (w *annotationWriter) setSubtype(d types.Dict, s Stroke, points []ink.Point
 		}
 		d["Subtype"] = types.Name("FreeText")
 		d["BS"] = types.Dict{"W": types.Integer(0)}
-		d["DA"] = types.StringLiteral(fmt.Sprintf("/Helv %s Tf %s rg", formatNumber(s.Thickness()), formatRGB(notetext.TextColour(s.Stroke))))
+		d["DA"] = types.StringLiteral(fmt.Sprintf("/Helv %s Tf %s rg",
+			formatNumber(s.Thickness()), formatRGB(notetext.TextColour(s.Stroke))))
 	default:
 		d["Subtype"], d["BS"] = types.Name("Ink"), border
 		d["InkList"] = types.Array{view.applyAll(ink.SmoothPolyline(points, 0.1)...)}

@@ -21,9 +21,24 @@ func TestTransformOfRotatedAndCroppedPages(t *testing.T) {
 	}{
 		"no page boxes": {model.InheritedPageAttrs{}, 612, 792, [3][2]float64{{0, 792}, {612, 792}, {612, 0}}},
 		"plain":         {model.InheritedPageAttrs{MediaBox: box(0, 0, 300, 200)}, 300, 200, [3][2]float64{{0, 200}, {300, 200}, {300, 0}}},
-		"rotated 90":    {model.InheritedPageAttrs{MediaBox: box(0, 0, 200, 300), Rotate: 90}, 300, 200, [3][2]float64{{0, 0}, {0, 300}, {200, 300}}},
-		"rotated 180":   {model.InheritedPageAttrs{MediaBox: box(0, 0, 300, 200), Rotate: 180}, 300, 200, [3][2]float64{{300, 0}, {0, 0}, {0, 200}}},
-		"rotated -90":   {model.InheritedPageAttrs{MediaBox: box(0, 0, 200, 300), Rotate: -90}, 300, 200, [3][2]float64{{200, 300}, {200, 0}, {0, 0}}},
+		"rotated 90": {
+			model.InheritedPageAttrs{MediaBox: box(0, 0, 200, 300), Rotate: 90},
+			300,
+			200,
+			[3][2]float64{{0, 0}, {0, 300}, {200, 300}},
+		},
+		"rotated 180": {
+			model.InheritedPageAttrs{MediaBox: box(0, 0, 300, 200), Rotate: 180},
+			300,
+			200,
+			[3][2]float64{{300, 0}, {0, 0}, {0, 200}},
+		},
+		"rotated -90": {
+			model.InheritedPageAttrs{MediaBox: box(0, 0, 200, 300), Rotate: -90},
+			300,
+			200,
+			[3][2]float64{{200, 300}, {200, 0}, {0, 0}},
+		},
 		"cropped": {model.InheritedPageAttrs{MediaBox: box(0, 0, 500, 500), CropBox: box(100, 150, 400, 350)}, 300, 200,
 			[3][2]float64{{100, 350}, {400, 350}, {400, 150}}},
 		"cropped to nothing": {model.InheritedPageAttrs{MediaBox: box(0, 0, 300, 200), CropBox: box(900, 900, 950, 950)}, 300, 200,

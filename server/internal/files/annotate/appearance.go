@@ -12,7 +12,11 @@ import (
 
 // buildAppearanceStream draws a stroke as a form XObject and returns its bounds on the displayed page. form is nil if
 // nothing is visible.
-func (w *annotationWriter) buildAppearanceStream(s Stroke, points []ink.Point, v pageTransform) (form *types.IndirectRef, box ink.Box, err error) {
+func (w *annotationWriter) buildAppearanceStream(
+	s Stroke,
+	points []ink.Point,
+	v pageTransform,
+) (form *types.IndirectRef, box ink.Box, err error) {
 	var b bytes.Buffer
 	resources := types.Dict{}
 	fmt.Fprintf(&b, "q %s cm %s RG %s rg\n", v.formatMatrix(), formatRGB(s.RGB()), formatRGB(s.RGB()))

@@ -104,7 +104,11 @@ func (f *File) draw(a *annotation) *drawing {
 		d.drawStamp(f.name(a.dict["Name"]))
 	case "Caret":
 		b := a.box
-		d.printf("%s rg %sf", formatRGB(*cmp.Or(a.colour, &black)), pathOperators([]vec{{b.MinX, b.MaxY}, {(b.MinX + b.MaxX) / 2, b.MinY}, {b.MaxX, b.MaxY}}))
+		d.printf("%s rg %sf", formatRGB(*cmp.Or(a.colour, &black)), pathOperators([]vec{
+			{b.MinX, b.MaxY},
+			{(b.MinX + b.MaxX) / 2, b.MinY},
+			{b.MaxX, b.MaxY},
+		}))
 	case "Square", "Circle":
 		line.points = shapeOutline(a)
 		line.closed = true
@@ -231,6 +235,7 @@ func (d *drawing) drawWords(topLeft vec, size float64, colour ink.RGB) {
 		return
 	}
 	scale := size / d.words.Thickness()
-	d.printf("%s rg %.4f 0 0 %.4f %.2f %.2f cm\n", formatRGB(colour), scale, scale, topLeft.x-scale*ink.NotePadding, topLeft.y-scale*ink.NotePadding)
+	d.printf("%s rg %.4f 0 0 %.4f %.2f %.2f cm\n",
+		formatRGB(colour), scale, scale, topLeft.x-scale*ink.NotePadding, topLeft.y-scale*ink.NotePadding)
 	drawNoteText(&d.content, d.words)
 }

@@ -84,7 +84,13 @@ func Open(src io.ReadSeeker) (f *File, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, number, err)
 		}
-		page := &filePage{number: number, dict: dict, ref: *ref, view: newPageTransform(inherited), annots: f.array(dict["Annots"])}
+		page := &filePage{
+			number: number,
+			dict:   dict,
+			ref:    *ref,
+			view:   newPageTransform(inherited),
+			annots: f.array(dict["Annots"]),
+		}
 		_, page.width, page.height = PageMatrix(inherited)
 		b := &page.mediaBox
 		b.MinX, b.MinY, b.MaxX, b.MaxY = visibleBox(&model.InheritedPageAttrs{MediaBox: inherited.MediaBox})
@@ -255,8 +261,18 @@ func (f *File) Comments() (out []document.Comment) {
 		isLabel := a.subtype == "Square" && a.width == 0 && a.fill == nil // drawing programs make their lettering searchable this way
 		if a.text != "" && !isLabel && f.name(a.dict["RT"]) != "Group" {  // a group has the text of its first annotation
 			b := a.box
-			out = append(out, document.Comment{Page: a.page.number, Author: a.author, Text: a.text, IsDrawn: a.subtype == "FreeText" || a.subtype == "Stamp",
-				Box: document.Box{X: float32(b.MinX), Y: float32(b.MinY), W: float32(b.MaxX - b.MinX), H: float32(b.MaxY - b.MinY)}})
+			out = append(out, document.Comment{
+				Page:    a.page.number,
+				Author:  a.author,
+				Text:    a.text,
+				IsDrawn: a.subtype == "FreeText" || a.subtype == "Stamp",
+				Box: document.Box{
+					X: float32(b.MinX),
+					Y: float32(b.MinY),
+					W: float32(b.MaxX - b.MinX),
+					H: float32(b.MaxY - b.MinY),
+				},
+			})
 		}
 	}
 	return out

@@ -28,9 +28,15 @@ func withAnnotation(entries string) []byte {
 // A damaged annotation is skipped or read as far as it goes. It never costs the file its other annotations.
 func FuzzAnnotation(f *testing.F) {
 	for _, subtype := range markupSubtypes {
-		f.Add("/Subtype/" + subtype + "/Rect[10 10 90 40]/Contents(a b\\rc)/T(An)/C[1 0 0]/IC[0]/CA .5/DA(/F 9 Tf 1 g)/BS<</W 2>>/Name/NotApproved" +
-			"/InkList[[1 2 3 4][5 6]]/L[1 2 3 4]/LE[/Square/OpenArrow]/Vertices[1 2 3 4 5 6]/QuadPoints[1 9 9 9 1 1 9 1]")
-		f.Add("/Subtype/" + subtype + "/Rect[5 5 5 5]/Contents 7/RC(<p>a&amp;b</p>)/C[1 2]/Border[0 0 -3]/InkList[[1]2]/L[1 2]/Vertices[]/QuadPoints[1 2 3]")
+		f.Add(
+			"/Subtype/" + subtype +
+				"/Rect[10 10 90 40]/Contents(a b\\rc)/T(An)/C[1 0 0]/IC[0]/CA .5/DA(/F 9 Tf 1 g)/BS<</W 2>>/Name/NotApproved" +
+				"/InkList[[1 2 3 4][5 6]]/L[1 2 3 4]/LE[/Square/OpenArrow]/Vertices[1 2 3 4 5 6]/QuadPoints[1 9 9 9 1 1 9 1]",
+		)
+		f.Add(
+			"/Subtype/" + subtype +
+				"/Rect[5 5 5 5]/Contents 7/RC(<p>a&amp;b</p>)/C[1 2]/Border[0 0 -3]/InkList[[1]2]/L[1 2]/Vertices[]/QuadPoints[1 2 3]",
+		)
 	}
 	original, err := Open(bytes.NewReader(withAnnotation("")))
 	if err != nil {

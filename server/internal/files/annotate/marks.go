@@ -69,7 +69,9 @@ func (f *File) MarksOn(original *File) (marks protocol.ImportedNotes, pages []Co
 		inOriginal[a.identity(a.page.number)] = true
 	}
 	im := &importer{File: f, seen: map[string]bool{}, margins: map[place][]ink.Box{}}
-	f.annotations = slices.DeleteFunc(f.annotations, func(a *annotation) bool { return inOriginal[a.identity(places[a.page.number-1].original.number)] })
+	f.annotations = slices.DeleteFunc(f.annotations, func(a *annotation) bool {
+		return inOriginal[a.identity(places[a.page.number-1].original.number)]
+	})
 	f.removeRepeatedTexts()
 	for _, a := range f.annotations {
 		if at := places[a.page.number-1]; a.box.MinX > at.original.width && a.subtype != "Text" {
@@ -151,7 +153,9 @@ func (im *importer) importAnnotation(a *annotation, at place) {
 	if !isOwn {
 		shapes = im.shapesOf(a, at)
 	}
-	if len(shapes) == 0 && a.text == "" && a.subtype != "Text" && a.subtype != "FreeText" || a.subtype == "FileAttachment" || a.subtype == "Sound" {
+	if len(shapes) == 0 && a.text == "" && a.subtype != "Text" && a.subtype != "FreeText" ||
+		a.subtype == "FileAttachment" ||
+		a.subtype == "Sound" {
 		im.out.Skipped++
 	}
 	highlightID := ""

@@ -135,7 +135,8 @@ func (w *annotationWriter) hideCroppedAnnotations(page *sheet, visible, margin i
 }
 
 func formatRectangle(b ink.Box) string {
-	return fmt.Sprintf("%s %s %s %s re", formatNumber(b.MinX), formatNumber(b.MinY), formatNumber(b.MaxX-b.MinX), formatNumber(b.MaxY-b.MinY))
+	return fmt.Sprintf("%s %s %s %s re",
+		formatNumber(b.MinX), formatNumber(b.MinY), formatNumber(b.MaxX-b.MinX), formatNumber(b.MaxY-b.MinY))
 }
 
 var errPageTree = errors.New("the page tree is damaged")

@@ -83,7 +83,8 @@ func (v pageTransform) toDisplayed(x, y float64) vec {
 
 // formatMatrix returns the transform as operands of the cm operator.
 func (v pageTransform) formatMatrix() string {
-	return fmt.Sprintf("%s %s %s %s %s %s", formatNumber(v.a), formatNumber(v.b), formatNumber(v.c), formatNumber(v.d), formatNumber(v.e), formatNumber(v.f))
+	return fmt.Sprintf("%s %s %s %s %s %s",
+		formatNumber(v.a), formatNumber(v.b), formatNumber(v.c), formatNumber(v.d), formatNumber(v.e), formatNumber(v.f))
 }
 
 // transformBox maps a box to PDF user space.

@@ -32,8 +32,14 @@ type Service struct {
 
 // New creates the service. Call LoadDeliveries before any other method.
 func New(registry *engine.Registry, documents *document.Service, kv kvstore.Store, lan *LAN, now func() time.Time) *Service {
-	return &Service{LAN: lan, registry: registry, documents: documents, now: now, deliveries: &deliveryLog{kv: kv, byHolder: map[holder]map[place]delivery{}},
-		markSlots: make(chan struct{}, max(runtime.GOMAXPROCS(0)-1, 1))}
+	return &Service{
+		LAN:        lan,
+		registry:   registry,
+		documents:  documents,
+		now:        now,
+		deliveries: &deliveryLog{kv: kv, byHolder: map[holder]map[place]delivery{}},
+		markSlots:  make(chan struct{}, max(runtime.GOMAXPROCS(0)-1, 1)),
+	}
 }
 
 // Form is a form in which a file's content leaves the server.
@@ -82,7 +88,8 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 	}
 	var code meeting.Code
 	switch {
-	case own.Hash == "" || rules.NoOffline != own.Handling.NoOffline || rules.Grade != own.Handling.Grade: // the device would not know the rules
+	case own.Hash == "" || rules.NoOffline != own.Handling.NoOffline || rules.Grade != own.Handling.Grade:
+		// the device would not know the rules
 		code = meeting.ConfidentialElsewhere
 	case own.Recalled:
 		code = protocol.CodeRecalled

@@ -94,7 +94,12 @@ func (l *deliveryLog) update(ctx context.Context, h holder, at place, change fun
 		return err
 	}
 	key := sha256.Sum256(fmt.Appendf(nil, "%q %q", at, h))
-	err = l.kv.Put(ctx, kvstore.File{Name: fmt.Sprintf("%s%x", deliveryKeyPrefix, key[:16]), By: d.Person, At: d.At, Data: data})
+	err = l.kv.Put(ctx, kvstore.File{
+		Name: fmt.Sprintf("%s%x", deliveryKeyPrefix, key[:16]),
+		By:   d.Person,
+		At:   d.At,
+		Data: data,
+	})
 	if err != nil {
 		return fmt.Errorf("record the delivery of a confidential document: %w", err)
 	}
@@ -107,7 +112,12 @@ func (s *Service) RecordDelivery(ctx context.Context, r Request, to roster.Perso
 	at := place{r.Meeting, r.Item, r.Hash}
 	return s.deliveries.update(ctx, holder{string(to.ID), device.ID}, at, func(d delivery) delivery {
 		if d.At.IsZero() {
-			d = delivery{at, protocol.Delivery{Person: string(to.ID), Name: to.Name, Device: device, At: s.now().UTC().Truncate(time.Second)}}
+			d = delivery{at, protocol.Delivery{
+				Person: string(to.ID),
+				Name:   to.Name,
+				Device: device,
+				At:     s.now().UTC().Truncate(time.Second),
+			}}
 		}
 		d.Deleted = time.Time{}
 		d.Downloaded = d.Downloaded || r.Form == FormCopy
@@ -139,7 +149,10 @@ func (s *Service) ConfirmRecall(ctx context.Context, person, deviceID string, ha
 		if !slices.Contains(hashes, pending.Hash) {
 			continue
 		}
-		if err := s.deliveries.update(ctx, h, pending.place, func(d delivery) delivery { d.Deleted = now; return d }); err != nil {
+		if err := s.deliveries.update(ctx, h, pending.place, func(d delivery) delivery {
+			d.Deleted = now
+			return d
+		}); err != nil {
 			return err
 		}
 	}
@@ -169,7 +182,12 @@ func (s *Service) Deliveries(meetingID string, item meeting.ItemID, hashes ...st
 		}
 	}
 	slices.SortFunc(out, func(a, b protocol.Delivery) int {
-		return cmp.Or(a.Deleted.Compare(b.Deleted), a.At.Compare(b.At), cmp.Compare(a.Person, b.Person), cmp.Compare(a.Device.ID, b.Device.ID))
+		return cmp.Or(
+			a.Deleted.Compare(b.Deleted),
+			a.At.Compare(b.At),
+			cmp.Compare(a.Person, b.Person),
+			cmp.Compare(a.Device.ID, b.Device.ID),
+		)
 	})
 	return out
 }
@@ -209,7 +227,13 @@ func (s *Service) Register(ctx context.Context, person string) (protocol.SecretR
 			return out, err
 		}
 		by, _ := state.Person(f.Secret.By)
-		entry := protocol.SecretRegisterEntry{Number: numberAt(i, f), At: f.Secret.At, By: cmp.Or(by.Name, string(f.Secret.By)), Pages: f.Secret.Pages, Recalled: f.Recalled}
+		entry := protocol.SecretRegisterEntry{
+			Number:   numberAt(i, f),
+			At:       f.Secret.At,
+			By:       cmp.Or(by.Name, string(f.Secret.By)),
+			Pages:    f.Secret.Pages,
+			Recalled: f.Recalled,
+		}
 		if state.MaySeeItem(meeting.PersonID(person), f.Item) {
 			entry.Meeting = state.Title
 			entry.Title = f.Secret.Title

@@ -60,7 +60,10 @@ func OpenLAN(ctx context.Context, kv kvstore.Store, check NetworkCheck, now func
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	var loop sync.WaitGroup
 	loop.Go(func() { l.checkPeriodically(ctx) })
-	l.stop = func() { cancel(); loop.Wait() }
+	l.stop = func() {
+		cancel()
+		loop.Wait()
+	}
 	return l, nil
 }
 

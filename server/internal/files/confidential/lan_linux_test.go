@@ -72,7 +72,14 @@ func rerunInNamespace(t *testing.T) {
 		t.Fatal(err)
 	}
 	inNamespace := func(args ...string) *exec.Cmd {
-		return exec.CommandContext(t.Context(), "unshare", append([]string{"--map-root-user", "--net", "--mount", "sh", "-c", `mount --bind "$0" /etc/resolv.conf && exec "$@"`, conf}, args...)...)
+		return exec.CommandContext(
+			t.Context(),
+			"unshare",
+			append([]string{
+				"--map-root-user", "--net", "--mount", "sh", "-c", `mount --bind "$0" /etc/resolv.conf && exec "$@"`,
+				conf,
+			}, args...)...,
+		)
 	}
 	prereq.SkipOrFailIfMissing(t, inNamespace("ip", "link", "add", "type", "veth").Run())
 	cmd := inNamespace(os.Args[0], "-test.run=^"+t.Name()+"$", "-test.timeout=2m")

@@ -16,7 +16,13 @@ type Tile struct{ PageSize, Origin image.Point }
 
 // MarkImage returns a copy of a rendered image with the viewer's name and the time, and with the grade and the register
 // number of a state secret. The copy has no ETag, and is never cached.
-func (s *Service) MarkImage(ctx context.Context, img document.Image, tile Tile, viewer string, r Request) (out document.RenderedImage, err error) {
+func (s *Service) MarkImage(
+	ctx context.Context,
+	img document.Image,
+	tile Tile,
+	viewer string,
+	r Request,
+) (out document.RenderedImage, err error) {
 	select {
 	case s.markSlots <- struct{}{}:
 		defer func() { <-s.markSlots }()

@@ -9,7 +9,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var gradeByStamp = map[string]meeting.Grade{"MẬT": meeting.GradeSecret, "TỐI MẬT": meeting.GradeTopSecret, "TUYỆT MẬT": meeting.GradeAbsoluteSecret}
+var gradeByStamp = map[string]meeting.Grade{
+	"MẬT":       meeting.GradeSecret,
+	"TỐI MẬT":   meeting.GradeTopSecret,
+	"TUYỆT MẬT": meeting.GradeAbsoluteSecret,
+}
 
 // FindStamp returns the grade of a secrecy stamp in the text of a document's first pages, or "". isPending is true
 // if it found none, and one of these pages is a scan that has not been recognised yet.

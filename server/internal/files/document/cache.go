@@ -47,7 +47,12 @@ type cacheEntry struct {
 const modTimeRefreshInterval = time.Hour
 
 func openImageCache(dir string, limit int64) (*imageCache, error) {
-	c := &imageCache{dir: filepath.Join(dir, fmt.Sprintf("v%d", RendererVersion)), maxBytes: limit, entries: map[string]*list.Element{}, lru: list.New()}
+	c := &imageCache{
+		dir:      filepath.Join(dir, fmt.Sprintf("v%d", RendererVersion)),
+		maxBytes: limit,
+		entries:  map[string]*list.Element{},
+		lru:      list.New(),
+	}
 	c.hasFreeSpace = func() bool { return blob.HasFreeSpace(c.dir) }
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return nil, fmt.Errorf("image cache: %w", err)
@@ -283,8 +288,10 @@ func decodeCacheFile(key string, data []byte) (Image, error) {
 		return Image{}, errors.New("corrupt image cache file")
 	}
 	img := Image{
-		ContentType: "image/png", Data: data[cacheHeaderSize:],
-		Width: int(binary.BigEndian.Uint32(data[12:])), Height: int(binary.BigEndian.Uint32(data[16:])),
+		ContentType: "image/png",
+		Data:        data[cacheHeaderSize:],
+		Width:       int(binary.BigEndian.Uint32(data[12:])),
+		Height:      int(binary.BigEndian.Uint32(data[16:])),
 	}
 	if binary.BigEndian.Uint32(data[8:]) == 2 {
 		img.ContentType = "image/jpeg"

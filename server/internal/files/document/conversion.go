@@ -70,7 +70,9 @@ func (s *Service) readAllText(ctx context.Context, hash string) ([]string, error
 	if err != nil {
 		return nil, err
 	}
-	info, err := runJob(ctx, s.jobs, hash+"/compare", false, func(ctx context.Context) (Info, error) { return s.config.Renderer.Inspect(ctx, path) })
+	info, err := runJob(ctx, s.jobs, hash+"/compare", false, func(ctx context.Context) (Info, error) {
+		return s.config.Renderer.Inspect(ctx, path)
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -24,7 +24,12 @@ type derivedEntry[V any] struct {
 }
 
 func newDerivedCache[V any](s *Service, limit int) *derivedCache[V] {
-	return &derivedCache[V]{service: s, limit: limit, sem: make(chan struct{}, 1), entries: map[[2]string]derivedEntry[V]{}}
+	return &derivedCache[V]{
+		service: s,
+		limit:   limit,
+		sem:     make(chan struct{}, 1),
+		entries: map[[2]string]derivedEntry[V]{},
+	}
 }
 
 // load returns the cached value for two hashes, or computes it. It fails if either document was erased.

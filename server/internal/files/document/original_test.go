@@ -39,7 +39,12 @@ func (converter *fakeConverter) Convert(_ context.Context, file, name string, us
 	if err := os.WriteFile(pdf, pages, 0o600); err != nil {
 		return err
 	}
-	return use(Conversion{PDF: pdf, ReplacedFonts: []string{"Tahoma"}, LegacyTextConverted: name == "tcvn3.doc", SourceText: converter.sourceText})
+	return use(Conversion{
+		PDF:                 pdf,
+		ReplacedFonts:       []string{"Tahoma"},
+		LegacyTextConverted: name == "tcvn3.doc",
+		SourceText:          converter.sourceText,
+	})
 }
 
 func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
@@ -51,7 +56,12 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	for range 5 { // concurrent uploads of the same file
 		wg.Go(func() {
 			d, err := s.Upload(t.Context(), "Tờ trình.docx", strings.NewReader(original))
-			if err != nil || d.Hash != hashOf("3 pages") || d.SizeBytes != 7 || d.Info.PageCount() != 3 || d.Name != "Tờ trình.docx" || !slices.Equal(d.Info.ReplacedFonts, []string{"Tahoma"}) {
+			if err != nil ||
+				d.Hash != hashOf("3 pages") ||
+				d.SizeBytes != 7 ||
+				d.Info.PageCount() != 3 ||
+				d.Name != "Tờ trình.docx" ||
+				!slices.Equal(d.Info.ReplacedFonts, []string{"Tahoma"}) {
 				t.Errorf("Upload() = %+v, %v", d, err)
 			}
 		})
@@ -101,7 +111,11 @@ func TestUploadReportsTextLostInConversion(t *testing.T) {
 		d, err := s.Upload(t.Context(), "tcvn3.doc", strings.NewReader("office 3 pages"))
 		got := d.Info.ConversionWarnings
 		first := textcheck.Difference{Place: textcheck.Slide, Ref: "2", Start: "41", Words: "41"}
-		if err != nil || !got.LegacyTextConverted || got.MissingTextCount != 6 || len(got.MissingText) != MaxMissingText || got.MissingText[0] != first {
+		if err != nil ||
+			!got.LegacyTextConverted ||
+			got.MissingTextCount != 6 ||
+			len(got.MissingText) != MaxMissingText ||
+			got.MissingText[0] != first {
 			t.Errorf("warnings = %+v, error = %v", got, err)
 		}
 	}

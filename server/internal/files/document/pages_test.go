@@ -92,7 +92,10 @@ func TestInvalidImageRequestsAreRefused(t *testing.T) {
 func TestTilesCoverThePage(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		size := Size{W: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "w"), H: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "h")}
+		size := Size{
+			W: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "w"),
+			H: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "h"),
+		}
 		req := imageRequest{width: rapid.SampledFrom(TileWidths).Draw(t, "width"), isTile: true}
 		if maxWidth := protocol.MaxTileWidth(float64(size.W), float64(size.H)); req.width > maxWidth {
 			if _, err := req.tileRect(size); !errors.Is(err, &Refusal{Code: CodeBadRequest}) {

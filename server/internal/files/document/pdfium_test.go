@@ -40,7 +40,8 @@ func newPdfiumService(t testing.TB, options ...func(*document.Config)) *document
 	if err != nil {
 		t.Fatal(err)
 	}
-	pool, err := pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), StartTimeout: 15 * time.Minute}) // compilation is slow under the race detector
+	// compilation is slow under the race detector
+	pool, err := pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), StartTimeout: 15 * time.Minute})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +72,17 @@ func textPDF(t testing.TB, pages int) []byte {
 	for n := 1; n <= pages; n++ {
 		doc.AddPage()
 		for line := range 40 {
-			doc.CellFormat(0, 6, fmt.Sprintf("Page %d line %d: revenue and expenditure of the year, by sector and by ward.", n, line), "", 1, "L", false, 0, "")
+			doc.CellFormat(
+				0,
+				6,
+				fmt.Sprintf("Page %d line %d: revenue and expenditure of the year, by sector and by ward.", n, line),
+				"",
+				1,
+				"L",
+				false,
+				0,
+				"",
+			)
 		}
 	}
 	var out bytes.Buffer

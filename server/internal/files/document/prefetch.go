@@ -180,7 +180,12 @@ func (p *prefetcher) runTaskStep(t *prefetchTask) {
 		t.nextPage++
 	default:
 		t.failures++
-		p.service.config.Log.Warn("background document processing failed", "stage", int(t.stage), "page", t.nextPage, "try", t.failures, "error", err)
+		p.service.config.Log.Warn("background document processing failed",
+			"stage", int(t.stage),
+			"page", t.nextPage,
+			"try", t.failures,
+			"error", err,
+		)
 		if t.failures == maxAttempts {
 			p.remove(t.hash)
 			return
@@ -206,7 +211,8 @@ func (p *prefetcher) processNextPage(t *prefetchTask) error {
 	pages := record.Info.PageCount()
 	prerendered := min(pages, s.config.PrerenderPages)
 	switch {
-	case t.stage == stageFirstPages && t.nextPage <= min(priorityPageCount, prerendered), t.stage == stageOtherPages && t.nextPage <= prerendered:
+	case t.stage == stageFirstPages && t.nextPage <= min(priorityPageCount, prerendered),
+		t.stage == stageOtherPages && t.nextPage <= prerendered:
 		err = p.render(imageRequest{hash: t.hash, page: t.nextPage, width: WidthSmall})
 	case t.stage == stageExtractText && t.nextPage <= pages:
 		last := min(t.nextPage+textPagesPerStep-1, pages)

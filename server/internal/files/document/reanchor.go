@@ -60,7 +60,12 @@ func (s *Service) loadPageLayouts(ctx context.Context, hash string) (out pageLay
 			return out, err
 		}
 		out.hasPendingScans = out.hasPendingScans || pageText.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash))
-		page := reanchor.Page{Width: float64(size.W), Height: float64(size.H), Lines: linesForPageMatching(pageText), IsScan: pageText.Scan != NotScanned}
+		page := reanchor.Page{
+			Width:  float64(size.W),
+			Height: float64(size.H),
+			Lines:  linesForPageMatching(pageText),
+			IsScan: pageText.Scan != NotScanned,
+		}
 		if len(page.Lines) == 0 || page.IsScan {
 			if page.ImageHash, err = s.pageFingerprint(ctx, hash, i+1); err != nil {
 				return out, err
@@ -93,7 +98,12 @@ func linesForPageMatching(t Text) []reanchor.Line {
 			b.Y = b.Y + (b.H-l.Words[0].Box.H)/2
 			b.H = l.Words[0].Box.H
 		}
-		out = append(out, reanchor.Line{Text: strings.Join(words, " "), Box: ink.Box{MinX: float64(b.X), MinY: float64(b.Y), MaxX: float64(b.X + b.W), MaxY: float64(b.Y + b.H)}})
+		out = append(out, reanchor.Line{Text: strings.Join(words, " "), Box: ink.Box{
+			MinX: float64(b.X),
+			MinY: float64(b.Y),
+			MaxX: float64(b.X + b.W),
+			MaxY: float64(b.Y + b.H),
+		}})
 	}
 	return out
 }

@@ -49,7 +49,11 @@ func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int)
 	if string(img.Data) == "panic1" {
 		panic("index out of range")
 	}
-	return textOf(100, "Điều 1. Dự toán ngân sách nhà nước của thành phố năm sau", "được Hội đồng nhân dân quyết định tại kỳ họp cuối năm.").Lines, nil
+	return textOf(
+		100,
+		"Điều 1. Dự toán ngân sách nhà nước của thành phố năm sau",
+		"được Hội đồng nhân dân quyết định tại kỳ họp cuối năm.",
+	).Lines, nil
 }
 
 func newScanService(t *testing.T, from *fixture) (fixture, *fakeRecognizer) {

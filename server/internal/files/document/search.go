@@ -18,7 +18,13 @@ type TextCoverage struct {
 // Search passes each page that matches q to the found callback, until the callback returns false. The callback must not
 // block. Search visits the documents in the order of the hashes argument, and their pages in page order. The skip
 // argument is the number of initial matches to omit. Only pages with extracted text are searched; see Coverage.
-func (s *Service) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text Text) bool) error {
+func (s *Service) Search(
+	ctx context.Context,
+	hashes []string,
+	q text.Query,
+	skip int,
+	found func(hash string, page int, text Text) bool,
+) error {
 	return s.config.Store.Search(ctx, s.withoutErased(hashes), q, skip, found)
 }
 

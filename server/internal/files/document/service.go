@@ -109,8 +109,17 @@ func New(config Config) (*Service, error) {
 	if err := os.RemoveAll(tempDir); err != nil {
 		config.Log.Warn("cannot remove temporary copies of documents", "error", err)
 	}
-	s := &Service{config: config, tempDir: tempDir, imageCache: cache, jobs: newJobQueue(config.Workers), conversionQueue: newJobQueue(1), cachedRecordsByHash: map[string]Record{},
-		uploadCountByHash: map[string]int{}, fileDeletionDoneByHash: map[string]chan struct{}{}, damagedHashes: map[string]struct{}{}}
+	s := &Service{
+		config:                 config,
+		tempDir:                tempDir,
+		imageCache:             cache,
+		jobs:                   newJobQueue(config.Workers),
+		conversionQueue:        newJobQueue(1),
+		cachedRecordsByHash:    map[string]Record{},
+		uploadCountByHash:      map[string]int{},
+		fileDeletionDoneByHash: map[string]chan struct{}{},
+		damagedHashes:          map[string]struct{}{},
+	}
 	s.erasedHashes = map[string]bool{}
 	s.usedHashes = map[string]bool{}
 	s.unusedHashesBeingDeleted = map[string]bool{}
@@ -185,7 +194,9 @@ func (s *Service) inspectOnce(ctx context.Context, info blob.HashAndSize, warnin
 			return Record{}, err
 		}
 	}
-	return runJob(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) { return s.inspectAndSave(ctx, info, warnings) })
+	return runJob(ctx, s.jobs, info.Hash+"/inspect", false, func(ctx context.Context) (Record, error) {
+		return s.inspectAndSave(ctx, info, warnings)
+	})
 }
 
 // inspectAndSave inspects a stored file and saves its record.

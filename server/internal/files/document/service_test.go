@@ -30,7 +30,10 @@ func TestUpload(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if doc.Hash != hashOf(content) || doc.SizeBytes != int64(len(content)) || doc.Info.PageCount() != 3 || doc.Name != "Tờ trình 12-TTr.pdf" {
+	if doc.Hash != hashOf(content) ||
+		doc.SizeBytes != int64(len(content)) ||
+		doc.Info.PageCount() != 3 ||
+		doc.Name != "Tờ trình 12-TTr.pdf" {
 		t.Errorf("doc = %+v", doc)
 	}
 	f, err := s.Open(t.Context(), doc.Hash)
@@ -160,7 +163,10 @@ func TestTextIsExtractedInBackground(t *testing.T) {
 		}
 	}
 	order := s.fake.callOrder()
-	if order[12] != "text 12" || order[13] != "draw 1 800 {0 0 0 0}" || s.fake.callCount("text 12") != 1 || s.fake.callCount("draw 5 800 {0 0 0 0}") != 1 {
+	if order[12] != "text 12" ||
+		order[13] != "draw 1 800 {0 0 0 0}" ||
+		s.fake.callCount("text 12") != 1 ||
+		s.fake.callCount("draw 5 800 {0 0 0 0}") != 1 {
 		t.Errorf("calls: %v", order)
 	}
 }

@@ -13,8 +13,11 @@ func TestOutdatedSignaturesAreVerifiedAgainOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	old := Record{Hash: file.Hash, SizeBytes: file.SizeBytes, Info: Info{PageSizes: []Size{{W: 595, H: 842}}, ConversionWarnings: ConversionWarnings{ReplacedFonts: []string{"Arial"}},
-		Signatures: []Signature{{State: SignatureChanged}}}}
+	old := Record{Hash: file.Hash, SizeBytes: file.SizeBytes, Info: Info{
+		PageSizes:          []Size{{W: 595, H: 842}},
+		ConversionWarnings: ConversionWarnings{ReplacedFonts: []string{"Arial"}},
+		Signatures:         []Signature{{State: SignatureChanged}},
+	}}
 	if err := s.store.PutDocument(t.Context(), old); err != nil {
 		t.Fatal(err)
 	}

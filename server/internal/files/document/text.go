@@ -106,16 +106,26 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 		t.Links = nil
 		t.Comments = nil
 		isProvisional = isProvisional || t.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash))
-		pages = append(pages, outline.Page{PageText: t.PageText(i + 1), Width: float64(size.W), Height: float64(size.H), IsIncomplete: t.Truncated})
+		pages = append(pages, outline.Page{
+			PageText:     t.PageText(i + 1),
+			Width:        float64(size.W),
+			Height:       float64(size.H),
+			IsIncomplete: t.Truncated,
+		})
 	}
 	return pages, isProvisional, nil
 }
 
 // PageText returns the text of a page (1-based) in the form of the protocol.
 func (t Text) PageText(page int) protocol.PageText {
-	out := protocol.PageText{Page: page, Lines: make([]protocol.TextLine, 0, len(t.Lines)),
-		Pending: t.Scan == ScanPending, Recognized: t.IsRecognized(), Unreadable: t.Scan == ScanUnreadable,
-		Comments: ToProtocolComments(t.Comments)}
+	out := protocol.PageText{
+		Page:       page,
+		Lines:      make([]protocol.TextLine, 0, len(t.Lines)),
+		Pending:    t.Scan == ScanPending,
+		Recognized: t.IsRecognized(),
+		Unreadable: t.Scan == ScanUnreadable,
+		Comments:   ToProtocolComments(t.Comments),
+	}
 	for _, line := range t.Lines {
 		words := make([]protocol.TextWord, 0, len(line.Words))
 		for _, word := range line.Words {

@@ -191,7 +191,16 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 	if file.Places > confirmedPlaces {
 		return r, refuse(protocol.CodeUsedElsewhere, "places")
 	}
-	r = request{Erasure: protocol.Erasure{Hash: hash, Name: file.Name, Places: file.Places, RequestedBy: string(by.ID), RequestedAt: s.config.Now().UTC()}, FirstUsedAt: uses[0].At}
+	r = request{
+		Erasure: protocol.Erasure{
+			Hash:        hash,
+			Name:        file.Name,
+			Places:      file.Places,
+			RequestedBy: string(by.ID),
+			RequestedAt: s.config.Now().UTC(),
+		},
+		FirstUsedAt: uses[0].At,
+	}
 	r.IsOwnFile = !by.IsSecretary()
 	for _, p := range s.room().People {
 		if !p.IsSecretary() {
@@ -323,7 +332,14 @@ func (s *Service) takeBack(ctx context.Context, by roster.Person, r request) err
 }
 
 func (s *Service) record(ctx context.Context, action string, by roster.Person, r request) error {
-	return s.config.AuditLog.Record(ctx, audit.Entry{Action: action, Category: protocol.AuditDocuments, Account: string(by.ID), Object: r.Hash, Title: r.Name, Detail: r.Reason})
+	return s.config.AuditLog.Record(ctx, audit.Entry{
+		Action:   action,
+		Category: protocol.AuditDocuments,
+		Account:  string(by.ID),
+		Object:   r.Hash,
+		Title:    r.Name,
+		Detail:   r.Reason,
+	})
 }
 
 var rankByState = map[protocol.ErasureState]int{protocol.ErasureErased: 1, protocol.ErasureRestored: 1}
@@ -367,7 +383,9 @@ func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.
 // isIn reports whether a backup holds the file or its text. The text is in the database, which is encrypted in a
 // backup, so the times decide that.
 func (r request) isIn(b backup.Contents) bool {
-	return b.Has[r.Hash] || b.Has[r.Original] || !b.Created.Before(r.FirstUsedAt) && (r.FinishedAt.IsZero() || b.Created.Before(r.FinishedAt))
+	return b.Has[r.Hash] ||
+		b.Has[r.Original] ||
+		!b.Created.Before(r.FirstUsedAt) && (r.FinishedAt.IsZero() || b.Created.Before(r.FinishedAt))
 }
 
 func (s *Service) backupsOf(requests []request) (backups []backup.Contents, ok bool) {
@@ -390,7 +408,12 @@ func (s *Service) save(ctx context.Context, r request) error {
 	if err != nil {
 		return err
 	}
-	return s.config.KV.Put(ctx, kvstore.File{Name: requestKeyPrefix + r.Hash, By: r.RequestedBy, At: r.RequestedAt, Data: data})
+	return s.config.KV.Put(ctx, kvstore.File{
+		Name: requestKeyPrefix + r.Hash,
+		By:   r.RequestedBy,
+		At:   r.RequestedAt,
+		Data: data,
+	})
 }
 
 func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err error) {

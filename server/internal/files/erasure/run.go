@@ -235,8 +235,14 @@ func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string]
 	}
 	for _, person := range cleared {
 		if err == nil {
-			err = errors.Join(s.config.AuditLog.Record(ctx, audit.Entry{Action: actionPersonalData, Category: protocol.AuditRights, Object: string(person)}),
-				s.config.KV.Put(ctx, kvstore.File{Name: personalDataKeyPrefix + string(person), At: s.config.Now()}))
+			err = errors.Join(
+				s.config.AuditLog.Record(ctx, audit.Entry{
+					Action:   actionPersonalData,
+					Category: protocol.AuditRights,
+					Object:   string(person),
+				}),
+				s.config.KV.Put(ctx, kvstore.File{Name: personalDataKeyPrefix + string(person), At: s.config.Now()}),
+			)
 		}
 	}
 	return err
@@ -244,7 +250,12 @@ func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string]
 
 // deletePersonalData deletes a former person's private notes, their addresses in the mail log, and the files that only
 // their private shelf has. complete is false if somebody else has just used such a file, and may be adding it somewhere.
-func (s *Service) deletePersonalData(ctx context.Context, person roster.PersonID, usesByHash map[string][]engine.FileUse, recentlyUsed map[string]bool) (complete bool, err error) {
+func (s *Service) deletePersonalData(
+	ctx context.Context,
+	person roster.PersonID,
+	usesByHash map[string][]engine.FileUse,
+	recentlyUsed map[string]bool,
+) (complete bool, err error) {
 	complete = true
 	for hash, uses := range usesByHash {
 		if slices.ContainsFunc(uses, func(u engine.FileUse) bool { return u.Stream.Meeting != meeting.PrivateShelfID(person) }) {

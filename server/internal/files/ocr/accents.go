@@ -48,7 +48,10 @@ func (l *layout) doubtfulWords() (out []wordRef) {
 	for _, line := range l.lines {
 		total += len(line.words)
 		for i, w := range line.words {
-			if w.confidence < minSureConfidence && countAccents(w.text) > 0 && len(line.words) > 1 && isUnique(line.words[max(i-1, 0):min(i+2, len(line.words))], min(i, 1)) {
+			if w.confidence < minSureConfidence &&
+				countAccents(w.text) > 0 &&
+				len(line.words) > 1 &&
+				isUnique(line.words[max(i-1, 0):min(i+2, len(line.words))], min(i, 1)) {
 				out = append(out, wordRef{line, i})
 			}
 		}

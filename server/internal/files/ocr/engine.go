@@ -86,7 +86,11 @@ func DetectCapabilities() Capabilities {
 }
 
 // Recognize implements document.Recognizer.
-func (e *Engine) Recognize(ctx context.Context, size document.Size, render func(width int) (document.Image, error)) ([]document.Line, error) {
+func (e *Engine) Recognize(
+	ctx context.Context,
+	size document.Size,
+	render func(width int) (document.Image, error),
+) ([]document.Line, error) {
 	select {
 	case e.turn <- struct{}{}:
 		defer func() { <-e.turn }()

@@ -32,7 +32,9 @@ func isDoubtfulNumber(line *textLine, minConfidence float64) bool {
 	if confidence, _ := meanConfidence(line.words); cleanNumberPattern.MatchString(content) {
 		return confidence < minConfidence
 	}
-	return misreadNumberPattern.MatchString(content) && strings.ContainsAny(content, "0123456789l§ố") && !romanNumberPattern.MatchString(content)
+	return misreadNumberPattern.MatchString(content) &&
+		strings.ContainsAny(content, "0123456789l§ố") &&
+		!romanNumberPattern.MatchString(content)
 }
 
 func joinWords(words []word, separator string) string {
@@ -83,7 +85,12 @@ func (l *layout) takeSecondReading(line *textLine, words []word) {
 		return
 	}
 	if len(line.words) == 1 {
-		words = []word{{text: joinWords(words, ""), left: line.words[0].left, right: line.words[0].right, confidence: after}}
+		words = []word{{
+			text:       joinWords(words, ""),
+			left:       line.words[0].left,
+			right:      line.words[0].right,
+			confidence: after,
+		}}
 	}
 	for k := range words {
 		words[k].confidence = max(words[k].confidence, before) // it is often 0 when characters are excluded

@@ -58,7 +58,12 @@ func skewedTable(t *testing.T, degrees float64) (page *image.Gray, cells []strin
 		x, y := 150+i%columns*width, 150+i/columns*height
 		cells = append(cells, fmt.Sprintf("%d.%03d.%03d", 35+i*4, 417+i*31, 986-i*53))
 		drawText(t, page, color.Black, x+10, y+48, cells[i])
-		for _, rule := range []image.Rectangle{image.Rect(0, 0, width, 2), image.Rect(0, 0, 2, height), image.Rect(0, height, width, height+2), image.Rect(width, 0, width+2, height)} {
+		for _, rule := range []image.Rectangle{
+			image.Rect(0, 0, width, 2),
+			image.Rect(0, 0, 2, height),
+			image.Rect(0, height, width, height+2),
+			image.Rect(width, 0, width+2, height),
+		} {
 			fill(page, rule.Add(image.Pt(x, y)), 0)
 		}
 	}
@@ -141,14 +146,27 @@ func TestParseTSVSkipsMalformedRows(t *testing.T) {
 	row := func(page int, text string) string {
 		return fmt.Sprintf("5\t%d\t1\t1\t1\t1\t10\t0\t30\t9\t91.5\t%s\r\n", page, text)
 	}
-	got := parseTSV("level\tpage_num\n"+row(2, "\u00d0ie\u0302\u0300u")+row(3, "x")+row(0, "x")+row(1, " ")+row(1, strings.Repeat("x", 200)), 2)
+	got := parseTSV(
+		"level\tpage_num\n"+row(2, "\u00d0ie\u0302\u0300u")+row(3, "x")+row(0, "x")+row(1, " ")+row(1, strings.Repeat("x", 200)),
+		2,
+	)
 	if want := "[[] [{Điều 10 40 91.5}]]"; fmt.Sprint(got) != want {
 		t.Errorf("got %v, want %s", got, want)
 	}
 }
 
 func TestIsDoubtfulNumber(t *testing.T) {
-	for content, want := range map[string]bool{"l6": true, "§": true, "25333-77-I": true, "'1.250": true, "1.250,5": false, "II": false, "I.1": false, "1a": false, "-": false} {
+	for content, want := range map[string]bool{
+		"l6":         true,
+		"§":          true,
+		"25333-77-I": true,
+		"'1.250":     true,
+		"1.250,5":    false,
+		"II":         false,
+		"I.1":        false,
+		"1a":         false,
+		"-":          false,
+	} {
 		if got := isDoubtfulNumber(&textLine{words: []word{{text: content, confidence: 90}}}, minLikelyNumberConfidence); got != want {
 			t.Errorf("%q: got %v", content, got)
 		}
@@ -161,7 +179,9 @@ func recognize(t *testing.T, e *Engine, page *image.Gray) (document.Text, error)
 	if err := png.Encode(&encoded, page); err != nil {
 		t.Fatal(err)
 	}
-	lines, err := e.Recognize(t.Context(), document.Size{W: 360, H: 180}, func(int) (document.Image, error) { return document.Image{Data: encoded.Bytes()}, nil })
+	lines, err := e.Recognize(t.Context(), document.Size{W: 360, H: 180}, func(int) (document.Image, error) {
+		return document.Image{Data: encoded.Bytes()}, nil
+	})
 	return document.Text{Lines: lines}, err
 }
 
@@ -193,7 +213,8 @@ func TestHandwritingIsNotReadAsWords(t *testing.T) { // [H22a]
 		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr-vie"))
 	}
 	e.UseNormalPriority()
-	rendered, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-r", "150", "-H", "600", "../document/testdata/handwriting.pdf").Output()
+	rendered, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-r", "150", "-H", "600", "../document/testdata/handwriting.pdf").
+		Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -300,7 +321,16 @@ func TestSecondReadingMayOnlyImproveAccents(t *testing.T) {
 }
 
 func TestOnlyAFewDoubtfulWordsAreReadAgain(t *testing.T) {
-	line := &textLine{words: []word{{text: "từ"}, {text: "từ"}, {text: "ban"}, {text: "đế", confidence: 80}, {text: "thấm", confidence: 70}, {text: "khấu", confidence: 90}}}
+	line := &textLine{
+		words: []word{
+			{text: "từ"},
+			{text: "từ"},
+			{text: "ban"},
+			{text: "đế", confidence: 80},
+			{text: "thấm", confidence: 70},
+			{text: "khấu", confidence: 90},
+		},
+	}
 	for len(line.words) < 50 {
 		line.words = append(line.words, word{text: "được", confidence: 96})
 	}

@@ -65,7 +65,11 @@ func findTesseract(dir string, policy sandbox.Policy, log *slog.Logger) tesserac
 			ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 			languages, _ := t.run(ctx, "--list-langs") // a broken installation lists none
 			cancel()
-			t.Capabilities = Capabilities{Tesseract: true, HasVietnamese: slices.Contains(strings.Fields(languages), "vie"), HasSandbox: bwrap != nil}
+			t.Capabilities = Capabilities{
+				Tesseract:     true,
+				HasVietnamese: slices.Contains(strings.Fields(languages), "vie"),
+				HasSandbox:    bwrap != nil,
+			}
 			return t
 		}
 	}
@@ -109,7 +113,18 @@ func (t tesseract) read(ctx context.Context, lines []*image.Gray, options []stri
 	if err := os.WriteFile(path, encodeTIFF(lines), 0o600); err != nil { //nolint:gosec // the server creates the directory
 		return nil, err
 	}
-	args := []string{input, "stdout", "-l", "vie", "--dpi", strconv.Itoa(dotsPerInch), "-c", "tessedit_create_tsv=1", "-c", "tessedit_do_invert=0"}
+	args := []string{
+		input,
+		"stdout",
+		"-l",
+		"vie",
+		"--dpi",
+		strconv.Itoa(dotsPerInch),
+		"-c",
+		"tessedit_create_tsv=1",
+		"-c",
+		"tessedit_do_invert=0",
+	}
 	output, err := t.run(ctx, append(args, options...)...)
 	return parseTSV(output, len(lines)), err
 }

@@ -65,7 +65,12 @@ func TestMarginDoesNotRevealCroppedContent(t *testing.T) {
 	stamp := func(rect string) string {
 		return "/Annots [<< /Subtype /Stamp /AP << /N 5 0 R >> /Rect [" + rect + "] >>]"
 	}
-	for _, entries := range []string{"/Contents 4 0 R", "/Contents [4 0 R] /Rotate 90", stamp("420 100 500 400"), stamp("300 100 500 400")} {
+	for _, entries := range []string{
+		"/Contents 4 0 R",
+		"/Contents [4 0 R] /Rotate 90",
+		stamp("420 100 500 400"),
+		stamp("300 100 500 400"),
+	} {
 		file := emptyPagePDF(t, "/MediaBox [0 0 900 900] /CropBox [100 100 400 400] "+entries,
 			"<< "+stream, "<< /Subtype /Form /BBox [0 0 9 9] "+stream)
 		before := renderWithPdfium(t, p, file, 300)

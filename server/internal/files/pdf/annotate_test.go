@@ -60,7 +60,14 @@ func newStroke(t testing.TB, id string, tool ink.Tool, pressure bool, points ...
 		t.Fatal(err)
 	}
 	return annotate.Stroke{AuthorName: "Lưu Thị Hoài Ngân", Stroke: ink.Stroke{
-		ID: id, Page: 1, Version: 1, Tool: tool, Width: 1, Ink: packed, Author: "ngan", At: strokeTime.UnixMilli(),
+		ID:      id,
+		Page:    1,
+		Version: 1,
+		Tool:    tool,
+		Width:   1,
+		Ink:     packed,
+		Author:  "ngan",
+		At:      strokeTime.UnixMilli(),
 	}}
 }
 
@@ -76,10 +83,15 @@ func strokesForEveryTool(t testing.TB) []annotate.Stroke {
 	}
 	at := func(x, y float64) ink.Point { return ink.Point{X: x, Y: y} }
 	all := []annotate.Stroke{
-		newStroke(t, "pen", ink.Pen, false, wave...), newStroke(t, "pressed", ink.Pen, true, pressed...), newStroke(t, "dot", ink.Pen, false, at(10, 10)),
-		newStroke(t, "high", ink.Highlighter, false, high...), newStroke(t, "mark", ink.TextHighlight, false, at(160, 55), at(260, 67), at(160, 70), at(220, 82)),
-		newStroke(t, "line", ink.Line, false, at(20, 90), at(120, 110)), newStroke(t, "arrow", ink.Arrow, false, at(160, 110), at(250, 90)),
-		newStroke(t, "rect", ink.Rect, false, at(20, 120), at(90, 160)), newStroke(t, "ellipse", ink.Ellipse, false, at(110, 120), at(180, 165)),
+		newStroke(t, "pen", ink.Pen, false, wave...),
+		newStroke(t, "pressed", ink.Pen, true, pressed...),
+		newStroke(t, "dot", ink.Pen, false, at(10, 10)),
+		newStroke(t, "high", ink.Highlighter, false, high...),
+		newStroke(t, "mark", ink.TextHighlight, false, at(160, 55), at(260, 67), at(160, 70), at(220, 82)),
+		newStroke(t, "line", ink.Line, false, at(20, 90), at(120, 110)),
+		newStroke(t, "arrow", ink.Arrow, false, at(160, 110), at(250, 90)),
+		newStroke(t, "rect", ink.Rect, false, at(20, 120), at(90, 160)),
+		newStroke(t, "ellipse", ink.Ellipse, false, at(110, 120), at(180, 165)),
 	}
 	for i := range all {
 		all[i].Colour = i % ink.ColourCount
@@ -212,7 +224,17 @@ func renderWithPoppler(t testing.TB, path string) image.Image {
 	t.Helper()
 	prereq.RequirePrograms(t, "pdftoppm")
 	to := filepath.Join(t.TempDir(), "page")
-	out, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-cropbox", "-singlefile", "-r", fmt.Sprint(72*pixelsPerPoint), path, to).CombinedOutput()
+	out, err := exec.CommandContext(
+		t.Context(),
+		"pdftoppm",
+		"-png",
+		"-cropbox",
+		"-singlefile",
+		"-r",
+		fmt.Sprint(72*pixelsPerPoint),
+		path,
+		to,
+	).CombinedOutput()
 	if err != nil {
 		t.Fatalf("pdftoppm: %v\n%s", err, out)
 	}
@@ -294,7 +316,9 @@ func TestExportLooksTheSameInAllRenderers(t *testing.T) {
 				t.Fatalf("the page is %v, %v", info.PageSizes, err)
 			}
 			pictures := map[string]image.Image{
-				"canvas": renderLikeClient(page.w, page.h, strokes), "pdfium": renderWithPdfium(t, p, out, page.w), "poppler": renderWithPoppler(t, out),
+				"canvas":  renderLikeClient(page.w, page.h, strokes),
+				"pdfium":  renderWithPdfium(t, p, out, page.w),
+				"poppler": renderWithPoppler(t, out),
 			}
 			for a, one := range pictures {
 				for b, other := range pictures {
@@ -390,7 +414,12 @@ func TestExportOfADamagedFile(t *testing.T) {
 func TestExportRefusesInvalidInput(t *testing.T) {
 	p := newPool(t, nil)
 	for name, data := range map[string]string{"no PDF": "hello", "empty": "", "cut off": "%PDF-1.7\n1 0 obj\n<<"} {
-		err := p.Annotate(testContext(t), writeTempFile(t, "x.pdf", []byte(data)), filepath.Join(t.TempDir(), "out.pdf"), strokesForEveryTool(t))
+		err := p.Annotate(
+			testContext(t),
+			writeTempFile(t, "x.pdf", []byte(data)),
+			filepath.Join(t.TempDir(), "out.pdf"),
+			strokesForEveryTool(t),
+		)
 		if !errors.Is(err, &document.Refusal{Code: document.CodeCannotExportAnnotations}) {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -122,7 +122,10 @@ func (o *openFile) withPixels(v renderRegion, left, top int, use func(rgbxBitmap
 // renderToBitmap renders v with the given left and top margins and returns pdfium's pixel buffer.
 func (o *openFile) renderToBitmap(v renderRegion, bitmap references.FPDF_BITMAP, left, top int) ([]byte, error) {
 	_, err := o.pdfium.FPDFBitmap_FillRect(&requests.FPDFBitmap_FillRect{
-		Bitmap: bitmap, Width: v.rect.W + left, Height: v.rect.H + top, Color: 0xFFFFFFFF,
+		Bitmap: bitmap,
+		Width:  v.rect.W + left,
+		Height: v.rect.H + top,
+		Color:  0xFFFFFFFF,
 	})
 	if err != nil {
 		return nil, err
@@ -138,11 +141,24 @@ func (o *openFile) renderToBitmap(v renderRegion, bitmap references.FPDF_BITMAP,
 		form = ""
 	}
 	_, err = o.pdfium.FPDF_RenderPageBitmap(&requests.FPDF_RenderPageBitmap{
-		Bitmap: bitmap, Page: v.page, StartX: x, StartY: y, SizeX: v.pageW, SizeY: v.pageH, Flags: flags,
+		Bitmap: bitmap,
+		Page:   v.page,
+		StartX: x,
+		StartY: y,
+		SizeX:  v.pageW,
+		SizeY:  v.pageH,
+		Flags:  flags,
 	})
 	if err == nil && form != "" {
 		_, err = o.pdfium.FPDF_FFLDraw(&requests.FPDF_FFLDraw{
-			FormHandle: form, Bitmap: bitmap, Page: v.page, StartX: x, StartY: y, SizeX: v.pageW, SizeY: v.pageH, Flags: flags,
+			FormHandle: form,
+			Bitmap:     bitmap,
+			Page:       v.page,
+			StartX:     x,
+			StartY:     y,
+			SizeX:      v.pageW,
+			SizeY:      v.pageH,
+			Flags:      flags,
 		})
 	}
 	if err != nil {

@@ -102,7 +102,12 @@ func (p *palette) index(r, g, b uint8) uint8 {
 			return 0
 		}
 		p.indexByColor[key] = uint8(len(p.colors))
-		p.colors = append(p.colors, color.RGBA{R: uint8(key>>8) * 17, G: uint8(key>>4&15) * 17, B: uint8(key&15) * 17, A: 255})
+		p.colors = append(p.colors, color.RGBA{
+			R: uint8(key>>8) * 17,
+			G: uint8(key>>4&15) * 17,
+			B: uint8(key&15) * 17,
+			A: 255,
+		})
 	}
 	return p.indexByColor[key]
 }

@@ -136,7 +136,8 @@ func (e *engine) load(path string, stat os.FileInfo) (_ *openFile, err error) {
 		return nil, fmt.Errorf("pdfium instance: %w", err)
 	}
 	doc, err := o.pdfium.FPDF_LoadCustomDocument(&requests.FPDF_LoadCustomDocument{
-		Reader: newBlockReader(bytes, size), Size: size,
+		Reader: newBlockReader(bytes, size),
+		Size:   size,
 	})
 	if err != nil {
 		return nil, err

@@ -54,7 +54,10 @@ func unembeddedFontPDF(t testing.TB, typeface, line string) string {
 		fmt.Sprintf("<</Type/Font/Subtype/TrueType/BaseFont/%s/FirstChar 33/LastChar %d/Widths[%s]/FontDescriptor 6 0 R"+
 			"/Encoding<</Type/Encoding/BaseEncoding/WinAnsiEncoding/Differences[33 %s]>>>>",
 			typeface, 32+len([]rune(line)), widths.String(), names.String()),
-		fmt.Sprintf("<</Type/FontDescriptor/FontName/%s/Flags 32/FontBBox[-568 -307 2000 1007]/ItalicAngle 0/Ascent 891/Descent -216/CapHeight 662/StemV 80>>", typeface),
+		fmt.Sprintf(
+			"<</Type/FontDescriptor/FontName/%s/Flags 32/FontBBox[-568 -307 2000 1007]/ItalicAngle 0/Ascent 891/Descent -216/CapHeight 662/StemV 80>>",
+			typeface,
+		),
 	))
 }
 
@@ -64,7 +67,10 @@ func TestUnembeddedFontsShowAllLetters(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
 	const line = "Ủy ban nhân dân, phòng họp ĐỘC LẬP"
-	for _, typeface := range []string{"TimesNewRomanPSMT", "TimesNewRomanPS-BoldMT", "TimesNewRoman,Italic", "ArialMT", "Arial,Bold", "Calibri", "Tahoma"} {
+	for _, typeface := range []string{
+		"TimesNewRomanPSMT", "TimesNewRomanPS-BoldMT", "TimesNewRoman,Italic", "ArialMT", "Arial,Bold", "Calibri",
+		"Tahoma",
+	} {
 		t.Run(typeface, func(t *testing.T) {
 			file := unembeddedFontPDF(t, typeface, line)
 			_, img := drawPage(t, p, file, 1, 1600)

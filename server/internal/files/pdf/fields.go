@@ -18,7 +18,8 @@ func (o *openFile) initForm(page requests.Page) (references.FPDF_FORMHANDLE, err
 	}
 	if o.form == "" {
 		created, err := o.pdfium.FPDFDOC_InitFormFillEnvironment(&requests.FPDFDOC_InitFormFillEnvironment{
-			Document: o.doc, FormFillInfo: noopFormCallbacks(),
+			Document:     o.doc,
+			FormFillInfo: noopFormCallbacks(),
 		})
 		if err != nil {
 			return "", ignoreUnlessWasmTrap(err)
@@ -103,7 +104,11 @@ func (o *openFile) copyPage(page requests.Page) (requests.Page, error) {
 	if err != nil {
 		return page, err
 	}
-	_, err = o.pdfium.FPDF_ImportPagesByIndex(&requests.FPDF_ImportPagesByIndex{Source: o.doc, Destination: created.Document, PageIndices: []int{page.ByIndex.Index}})
+	_, err = o.pdfium.FPDF_ImportPagesByIndex(&requests.FPDF_ImportPagesByIndex{
+		Source:      o.doc,
+		Destination: created.Document,
+		PageIndices: []int{page.ByIndex.Index},
+	})
 	return requests.Page{ByIndex: &requests.PageByIndex{Document: created.Document}}, err
 }
 
@@ -130,7 +135,8 @@ func (o *openFile) hasVisibleText(page requests.Page, at int) (bool, error) {
 		return false, ignoreUnlessWasmTrap(err)
 	}
 	defer func() {
-		_, _ = o.pdfium.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // freed with the document at the latest
+		// freed with the document at the latest
+		_, _ = o.pdfium.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation})
 	}()
 	kind, err := o.pdfium.FPDFAnnot_GetSubtype(&requests.FPDFAnnot_GetSubtype{Annotation: got.Annotation})
 	if err != nil {

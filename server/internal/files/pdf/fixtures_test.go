@@ -33,7 +33,11 @@ func stream(dict, data string) string {
 // Its character codes A, B, C and so on stand for the given runes.
 func onePagePDF(page, content string, runes ...rune) []byte {
 	var cmap strings.Builder
-	fmt.Fprintf(&cmap, "/CIDInit /ProcSet findresource begin 12 dict begin begincmap /CMapName /X def /CMapType 2 def 1 begincodespacerange <00> <FF> endcodespacerange %d beginbfchar\n", len(runes))
+	fmt.Fprintf(
+		&cmap,
+		"/CIDInit /ProcSet findresource begin 12 dict begin begincmap /CMapName /X def /CMapType 2 def 1 begincodespacerange <00> <FF> endcodespacerange %d beginbfchar\n",
+		len(runes),
+	)
 	for i, r := range runes {
 		fmt.Fprintf(&cmap, "<%02X> <%04X>\n", 'A'+i, r)
 	}

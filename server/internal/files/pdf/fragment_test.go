@@ -51,11 +51,23 @@ func TestJoinedFileHasPagesBookmarksAndFooters(t *testing.T) {
 		t.Fatal(err)
 	}
 	info, err := p.Inspect(testContext(t), joined)
-	want := []document.OutlineEntry{{Title: "Tệp text.pdf", Page: 1}, {Title: "Tệp bare.pdf", Page: 4, Level: 1}, {Title: "Tệp text.pdf", Page: 5}}
-	if err != nil || info.PageCount() != 6 || info.Title != "Tập tài liệu" || !slices.Equal(info.Outline, want) || info.PageSizes[3] != (document.Size{W: 400, H: 300}) {
+	want := []document.OutlineEntry{
+		{Title: "Tệp text.pdf", Page: 1},
+		{Title: "Tệp bare.pdf", Page: 4, Level: 1},
+		{Title: "Tệp text.pdf", Page: 5},
+	}
+	if err != nil ||
+		info.PageCount() != 6 ||
+		info.Title != "Tập tài liệu" ||
+		!slices.Equal(info.Outline, want) ||
+		info.PageSizes[3] != (document.Size{W: 400, H: 300}) {
 		t.Fatalf("got %+v, %v", info, err)
 	}
-	for page, want := range map[int][]string{3: {"Page 3 line 0", "trang 3/3"}, 4: {"Tài liệu · trang 1/1"}, 6: {"Page 2 line 44", "trang 2/2"}} {
+	for page, want := range map[int][]string{
+		3: {"Page 3 line 0", "trang 3/3"},
+		4: {"Tài liệu · trang 1/1"},
+		6: {"Page 2 line 44", "trang 2/2"},
+	} {
 		text, err := p.Text(testContext(t), joined, page)
 		if err != nil || slices.ContainsFunc(want, func(s string) bool { return !strings.Contains(text.String(), s) }) {
 			t.Fatalf("page %d lacks one of %q: %v\n%s", page, want, err, text)
@@ -82,7 +94,12 @@ func TestFullDiskIsNotBlamedOnTheDocument(t *testing.T) {
 		if err := os.Symlink("/dev/full", filepath.Join(folder, full)); err != nil {
 			t.Fatal(err)
 		}
-		_, err := newPool(t, nil).WriteFragment(testContext(t), textPDF(t, 20), filepath.Join(folder, "fragment"), pdfjoin.Part{FirstObject: 4})
+		_, err := newPool(t, nil).WriteFragment(
+			testContext(t),
+			textPDF(t, 20),
+			filepath.Join(folder, "fragment"),
+			pdfjoin.Part{FirstObject: 4},
+		)
 		wantCode(t, err, document.CodeNoSpace)
 	}
 }
@@ -119,7 +136,10 @@ func wantSameLook(t *testing.T, p *Pool, file string) (ink int) {
 
 // A seal is a form field.
 func TestJoinedFileShowsFormFields(t *testing.T) {
-	file := emptyPagePDF(t, "/MediaBox [0 0 200 200] /Annots [<< /Subtype /Widget /FT /Tx /T (seal) /F 4 /Rect [20 20 120 120] /MK << /BG [1 0 0] >> >>]")
+	file := emptyPagePDF(
+		t,
+		"/MediaBox [0 0 200 200] /Annots [<< /Subtype /Widget /FT /Tx /T (seal) /F 4 /Rect [20 20 120 120] /MK << /BG [1 0 0] >> >>]",
+	)
 	if wantSameLook(t, newPool(t, nil), file) == 0 {
 		t.Error("the page is blank")
 	}

@@ -100,7 +100,10 @@ func (o *openFile) readPageTransform(page requests.Page) (pageTransform, error) 
 	}
 	r := box.Rect
 	return pageTransform{
-		left: float64(r.Left), bottom: float64(r.Bottom), right: float64(r.Right), top: float64(r.Top),
+		left:         float64(r.Left),
+		bottom:       float64(r.Bottom),
+		right:        float64(r.Right),
+		top:          float64(r.Top),
 		quarterTurns: int(rotation.PageRotation) & 3,
 	}, nil
 }

@@ -170,7 +170,8 @@ func (o *openFile) withAnnotation(number, index int, use func(requests.Page, ref
 		return err
 	}
 	defer func() {
-		_, _ = o.pdfium.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // freed with the document at the latest
+		// freed with the document at the latest
+		_, _ = o.pdfium.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation})
 	}()
 	return use(page, got.Annotation)
 }

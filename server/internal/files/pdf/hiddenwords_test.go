@@ -59,7 +59,9 @@ func TestAppearanceThatHidesWordsIsAChange(t *testing.T) { // [H19c]
 		}
 		first := info.Signatures[0]
 		last := info.Signatures[1]
-		if (first.State == document.SignatureChanged) != c.hides || (first.HiddenOnPage == 1) != c.hides || first.SignedBytes != int64(len(signed)) ||
+		if (first.State == document.SignatureChanged) != c.hides ||
+			(first.HiddenOnPage == 1) != c.hides ||
+			first.SignedBytes != int64(len(signed)) ||
 			last.State != document.SignatureIntact {
 			t.Errorf("%s: %s on page %d, then %s", name, first.State, first.HiddenOnPage, last.State)
 		}

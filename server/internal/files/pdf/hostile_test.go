@@ -177,7 +177,10 @@ func TestTruncatedFileDoesNotKillWorker(t *testing.T) {
 // A page over the memory limit is refused, and the next document still works.
 func TestMemoryLimit(t *testing.T) {
 	t.Parallel()
-	p := newPool(t, func(c *Config) { c.MemoryLimitBytes = 32 << 20; c.Workers = 1 })
+	p := newPool(t, func(c *Config) {
+		c.MemoryLimitBytes = 32 << 20
+		c.Workers = 1
+	})
 	_, err := p.Draw(testContext(t), textPDF(t, 1), 1, 3200, document.Rect{}) // the bitmap alone exceeds the limit
 	wantCode(t, err, document.CodeNeedsTooMuchMemory)
 	drawPage(t, p, textPDF(t, 1), 1, 800)

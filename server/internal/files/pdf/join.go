@@ -69,7 +69,9 @@ func (p *textRun) fitsInGaps(other *textRun) bool {
 	}
 	slack := minWordGap * min(p.v1-p.v0, other.v1-other.v0)
 	for _, g := range other.glyphs {
-		next, _ := slices.BinarySearchFunc(p.glyphs, g.centerAlongLine(), func(e lineGlyph, at float64) int { return cmp.Compare(e.centerAlongLine(), at) })
+		next, _ := slices.BinarySearchFunc(p.glyphs, g.centerAlongLine(), func(e lineGlyph, at float64) int {
+			return cmp.Compare(e.centerAlongLine(), at)
+		})
 		if next > 0 && p.glyphs[next-1].u1 > g.u0+slack || next < len(p.glyphs) && p.glyphs[next].u0 < g.u1-slack {
 			return false
 		}

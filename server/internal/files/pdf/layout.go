@@ -211,7 +211,9 @@ func startsNewWord(last, next lineGlyph, height, tracking float64) bool {
 	if tracking != 0 && !next.spaceBefore && !next.inferredSpace {
 		return gap-tracking > minCondensedWordGap*height
 	}
-	return next.spaceBefore || gap > minWordGap*height || next.inferredSpace && (gap > minGapWithInferredSpace*height || hasGapAfterHorn(last, next))
+	return next.spaceBefore ||
+		gap > minWordGap*height ||
+		next.inferredSpace && (gap > minGapWithInferredSpace*height || hasGapAfterHorn(last, next))
 }
 
 // hasGapAfterHorn reports whether a gap follows a letter such as ư. A glyph's box includes its horn, which may cover most
@@ -263,7 +265,12 @@ func appendWord(words []document.Word, glyphs []lineGlyph) []document.Word {
 
 // toDocumentBox converts r to a document.Box, rounded to 0.01 pt. NaN and infinity become 0.
 func (r rect) toDocumentBox() document.Box {
-	return document.Box{X: roundCoordinate(r.x0), Y: roundCoordinate(r.y0), W: roundCoordinate(r.x1 - r.x0), H: roundCoordinate(r.y1 - r.y0)}
+	return document.Box{
+		X: roundCoordinate(r.x0),
+		Y: roundCoordinate(r.y0),
+		W: roundCoordinate(r.x1 - r.x0),
+		H: roundCoordinate(r.y1 - r.y0),
+	}
 }
 
 func roundCoordinate(v float64) float32 {

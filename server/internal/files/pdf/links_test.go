@@ -34,7 +34,12 @@ func TestLinks(t *testing.T) {
 		linkAnnotationObject("200 300 100 320", uriAction("https://rotated.round")),
 		"<</Type/Annot/Subtype/Text/Rect[1 1 9 9]>>",
 	}
-	text := readText(t, newPool(t, nil), onePageFile(t, a4MediaBox+"/Annots["+strings.Join(annots, "")+"]", "BT /F 12 Tf 50 700 Td (x) Tj ET"), 1)
+	text := readText(
+		t,
+		newPool(t, nil),
+		onePageFile(t, a4MediaBox+"/Annots["+strings.Join(annots, "")+"]", "BT /F 12 Tf 50 700 Td (x) Tj ET"),
+		1,
+	)
 	box := func(y float32) document.Box { return document.Box{X: 100, Y: y, W: 100, H: 20} }
 	want := []document.Link{
 		{Box: box(122), Page: 1}, {Box: box(222), Page: 1}, {Box: box(322), URI: "https://example.gov.vn/a?b=1"},
@@ -57,9 +62,22 @@ func TestLinksAreBounded(t *testing.T) {
 func TestCleanURI(t *testing.T) {
 	t.Parallel()
 	for in, want := range map[string]string{
-		" https://a.vn/b ": "https://a.vn/b", "HTTP://A.vn": "HTTP://A.vn", "mailto:a@b": "mailto:a@b", "https://ủy-ban.vn/văn-bản": "https://ủy-ban.vn/văn-bản",
-		"": "", "a.vn": "", "//a.vn": "", "https:": "", "mailto:": "", "tel:113": "", "data:text/html,x": "", "https://a\u202e.vn": "", "https://a\x00.vn": "", "https://a b": "", "https://\xff": "",
-		"https://[": "",
+		" https://a.vn/b ":          "https://a.vn/b",
+		"HTTP://A.vn":               "HTTP://A.vn",
+		"mailto:a@b":                "mailto:a@b",
+		"https://ủy-ban.vn/văn-bản": "https://ủy-ban.vn/văn-bản",
+		"":                          "",
+		"a.vn":                      "",
+		"//a.vn":                    "",
+		"https:":                    "",
+		"mailto:":                   "",
+		"tel:113":                   "",
+		"data:text/html,x":          "",
+		"https://a\u202e.vn":        "",
+		"https://a\x00.vn":          "",
+		"https://a b":               "",
+		"https://\xff":              "",
+		"https://[":                 "",
 	} {
 		if got := cleanURI(in); got != want {
 			t.Errorf("%q becomes %q, want %q", in, got, want)

@@ -103,7 +103,17 @@ func textPDF(t testing.TB, pages int) string {
 		doc.Bookmark(fmt.Sprintf("Chapter %d", n), 0, -1)
 		doc.Bookmark(fmt.Sprintf("Section %d.1", n), 1, -1)
 		for line := range 45 {
-			doc.CellFormat(0, 5.8, fmt.Sprintf("Page %d line %d: the committee considered the budget estimate for the year.", n, line), "", 1, "L", false, 0, "")
+			doc.CellFormat(
+				0,
+				5.8,
+				fmt.Sprintf("Page %d line %d: the committee considered the budget estimate for the year.", n, line),
+				"",
+				1,
+				"L",
+				false,
+				0,
+				"",
+			)
 		}
 	}
 	path := filepath.Join(t.TempDir(), "text.pdf")

@@ -202,7 +202,10 @@ func (e *engine) readMarks(req request) (marks protocol.ImportedNotes, err error
 	var files [2]*annotate.File
 	for i, path := range []string{req.File, req.AnnotatedFile} {
 		e.close() // rendering may have changed the annotations
-		if err := e.withOpenFile(path, func(o *openFile) (err error) { files[i], err = o.parseAnnotations(); return err }); err != nil {
+		if err := e.withOpenFile(path, func(o *openFile) (err error) {
+			files[i], err = o.parseAnnotations()
+			return err
+		}); err != nil {
 			return marks, err
 		}
 	}
@@ -270,7 +273,13 @@ func (o *openFile) cropUnrotated(page requests.Page, box *structs.FPDF_FS_RECTF)
 		}
 		box = &got.Rect
 	}
-	_, err := o.pdfium.FPDFPage_SetCropBox(&requests.FPDFPage_SetCropBox{Page: page, Left: box.Left, Bottom: box.Bottom, Right: box.Right, Top: box.Top})
+	_, err := o.pdfium.FPDFPage_SetCropBox(&requests.FPDFPage_SetCropBox{
+		Page:   page,
+		Left:   box.Left,
+		Bottom: box.Bottom,
+		Right:  box.Right,
+		Top:    box.Top,
+	})
 	if err == nil {
 		_, err = o.pdfium.FPDFPage_SetRotation(&requests.FPDFPage_SetRotation{Page: page})
 	}

@@ -68,7 +68,9 @@ func TestCommentsAreListedAndFound(t *testing.T) { // [H22e]
 	if hits := page.PageText(1).Find(query, 10); len(hits) != 1 || hits[0].Boxes[0] != [4]float64{300, 36, 324, 60} {
 		t.Errorf("got the hits %+v", hits)
 	}
-	if !strings.Contains(page.String(), "DRAFT") || strings.Contains(page.String(), "Không") || !strings.Contains(page.SearchableText(), "kể từ ngày ký") {
+	if !strings.Contains(page.String(), "DRAFT") ||
+		strings.Contains(page.String(), "Không") ||
+		!strings.Contains(page.SearchableText(), "kể từ ngày ký") {
 		t.Errorf("got the text %q", page.SearchableText())
 	}
 	if _, img := drawPage(t, p, file, 1, 400); colourAt(img, 106, 162) != "blue" || colourAt(img, 251, 245) != "red" {
@@ -83,7 +85,11 @@ func markedPage(t testing.TB, page string, annotations ...string) string {
 	for _, a := range annotations {
 		list += "<</Type/Annot/Subtype" + a + ">>"
 	}
-	return onePageFile(t, "/MediaBox[0 0 400 400]"+page+"/Annots["+list+"]", "BT /F 14 Tf 30 350 Td (Dieu 1. Kinh phi la hai muoi ty dong) Tj ET")
+	return onePageFile(
+		t,
+		"/MediaBox[0 0 400 400]"+page+"/Annots["+list+"]",
+		"BT /F 14 Tf 30 350 Td (Dieu 1. Kinh phi la hai muoi ty dong) Tj ET",
+	)
 }
 
 func TestMarksWithoutAnAppearanceAreDrawn(t *testing.T) {
@@ -201,8 +207,16 @@ func TestOwnNoteThatAnotherProgramHasEditedKeepsTheEdit(t *testing.T) {
 func TestPackKeepsLinksByName(t *testing.T) { // [X3]
 	p := newPool(t, nil)
 	// Both files call their target "_Toc1". The second has it in the catalog's older dictionary, behind an action.
-	older := writeTempFile(t, "older.pdf", buildPDF("<</Type/Catalog/Pages 2 0 R/Dests<</_Toc1<</D[4 0 R/Fit]>>>>>>", "<</Type/Pages/Kids[3 0 R 4 0 R]/Count 2>>",
-		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 400 300]/Annots[<</Subtype/Link/Rect[10 10 90 30]/A<</S/GoTo/D/_Toc1>>>>]>>", "<</Type/Page/Parent 2 0 R/MediaBox[0 0 400 300]>>"))
+	older := writeTempFile(
+		t,
+		"older.pdf",
+		buildPDF(
+			"<</Type/Catalog/Pages 2 0 R/Dests<</_Toc1<</D[4 0 R/Fit]>>>>>>",
+			"<</Type/Pages/Kids[3 0 R 4 0 R]/Count 2>>",
+			"<</Type/Page/Parent 2 0 R/MediaBox[0 0 400 300]/Annots[<</Subtype/Link/Rect[10 10 90 30]/A<</S/GoTo/D/_Toc1>>>>]>>",
+			"<</Type/Page/Parent 2 0 R/MediaBox[0 0 400 300]>>",
+		),
+	)
 	pack, err := joinFiles(t, p, "", textPDF(t, 1), "testdata/contents-by-name.pdf", older)
 	if err != nil {
 		t.Fatal(err)
@@ -280,7 +294,12 @@ func TestImportedCommentKeepsItsIDWhenItsNeighbourIsDeleted(t *testing.T) { // [
 }
 
 func TestTypedNoteTurnsWithItsPage(t *testing.T) { // [H22e]
-	file := markedPage(t, "/Rotate 90", "/FreeText/Rect[20 200 250 220]/Rotate 0/Contents(Nghiem thu truoc thang muoi)", "/Text/Rect[5 5 25 25]/Contents(Kinh phi)")
+	file := markedPage(
+		t,
+		"/Rotate 90",
+		"/FreeText/Rect[20 200 250 220]/Rotate 0/Contents(Nghiem thu truoc thang muoi)",
+		"/Text/Rect[5 5 25 25]/Contents(Kinh phi)",
+	)
 	got := pageTextOf(t, newPool(t, nil), file)
 	if !strings.Contains(got.String(), "Nghiem thu truoc thang muoi") || len(got.Comments) != 1 { // the sticky note quotes the page
 		t.Errorf("got %q and %+v", got.String(), got.Comments)

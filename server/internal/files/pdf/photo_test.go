@@ -52,7 +52,9 @@ func asJPEG(t *testing.T, i image.Image) []byte {
 func jpegWithOrientation(t *testing.T, orientation, w, h int) []byte {
 	t.Helper()
 	data := asJPEG(t, orientedImage(orientation, w, h))
-	exif := append([]byte("Exif\x00\x00MM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00"), byte(orientation), 0, 0, 0, 0, 0, 0)
+	exif := append([]byte(
+		"Exif\x00\x00MM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00",
+	), byte(orientation), 0, 0, 0, 0, 0, 0)
 	head := binary.BigEndian.AppendUint16([]byte("\xff\xd8\xff\xe1"), uint16(len(exif)+2)) //nolint:gosec // short
 	return append(append(head, exif...), data[2:]...)
 }
@@ -143,7 +145,11 @@ func asTIFF(pages ...tiffPage) []byte {
 			}
 			return put(list)
 		}
-		entries := [][4]uint32{{258, 3, 3, put([]byte("\x08\x00\x08\x00\x08\x00"))}, {273, 4, n, value(places)}, {279, 4, n, value(lengths)}}
+		entries := [][4]uint32{
+			{258, 3, 3, put([]byte("\x08\x00\x08\x00\x08\x00"))},
+			{273, 4, n, value(places)},
+			{279, 4, n, value(lengths)},
+		}
 		if p.tables != nil {
 			entries = append(entries, [4]uint32{347, 7, uint32(len(p.tables)), put(p.tables)}) //nolint:gosec // short
 		}
@@ -215,8 +221,10 @@ func TestInvalidImagesAreRefused(t *testing.T) {
 		data []byte
 		code document.Code
 	}{
-		"cut off": {whole[:len(whole)/2], document.CodeBroken}, "declared size without data": {large, document.CodeBroken}, "no page": {[]byte("II*\x00\x00\x00\x00\x00\x00\x00\x00\x00"), document.CodeBroken},
-		"text": {[]byte("chỉ là chữ thôi"), document.CodeNotPDF},
+		"cut off":                    {whole[:len(whole)/2], document.CodeBroken},
+		"declared size without data": {large, document.CodeBroken},
+		"no page":                    {[]byte("II*\x00\x00\x00\x00\x00\x00\x00\x00\x00"), document.CodeBroken},
+		"text":                       {[]byte("chỉ là chữ thôi"), document.CodeNotPDF},
 	} {
 		err := p.FromImage(testContext(t), writeTempFile(t, "in", c.data), filepath.Join(t.TempDir(), "out.pdf"))
 		if !errors.Is(err, &document.Refusal{Code: c.code}) {

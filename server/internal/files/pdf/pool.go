@@ -241,7 +241,8 @@ func (p *Pool) run(s *workerSlot, req request) (response, []byte, error) {
 	case errors.Is(err, errTimeout):
 		return response{}, nil, document.Refuse(document.CodeTimeout, "not done within %v", p.timeoutFor(req))
 	case errors.Is(err, errMemoryLimitExceeded):
-		return response{}, nil, document.Refuse(document.CodeNeedsTooMuchMemory, "the worker took more than %d MiB", (p.config.MemoryLimitBytes+workerMemoryOverheadBytes)>>20)
+		return response{}, nil, document.Refuse(document.CodeNeedsTooMuchMemory, "the worker took more than %d MiB",
+			(p.config.MemoryLimitBytes+workerMemoryOverheadBytes)>>20)
 	case errors.Is(err, errWorkerDied):
 		return response{}, nil, document.Refuse(document.CodeBroken, "%v", err)
 	case err != nil:
@@ -291,7 +292,11 @@ func (p *Pool) timeoutFor(req request) time.Duration {
 }
 
 func (p *Pool) limitsWithTimeout(t time.Duration) processLimits {
-	return processLimits{timeout: t, maxResidentBytes: p.config.MemoryLimitBytes + workerMemoryOverheadBytes, pollInterval: 100 * time.Millisecond}
+	return processLimits{
+		timeout:          t,
+		maxResidentBytes: p.config.MemoryLimitBytes + workerMemoryOverheadBytes,
+		pollInterval:     100 * time.Millisecond,
+	}
 }
 
 func (p *Pool) startWorker(s *workerSlot) error {

@@ -87,7 +87,8 @@ func scannedPagePDF(t testing.TB, width, height float64, pixels int, extra strin
 	return writeTempFile(t, "scan.pdf", buildPDF(
 		"<</Type/Catalog/Pages 2 0 R>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>",
-		fmt.Sprintf("<</Type/Page/Parent 2 0 R/Contents 4 0 R/MediaBox[0 0 %g %g]/Resources<</Font<</F 5 0 R>>/XObject<</I 6 0 R>>>>>>", width, height),
+		fmt.Sprintf("<</Type/Page/Parent 2 0 R/Contents 4 0 R/MediaBox[0 0 %g %g]/Resources<</Font<</F 5 0 R>>/XObject<</I 6 0 R>>>>>>",
+			width, height),
 		stream("", content),
 		"<</Type/Font/Subtype/Type1/BaseFont/Helvetica/Encoding/WinAnsiEncoding>>",
 		picture,

@@ -28,8 +28,21 @@ func TestSignatures(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []document.Signature{
-		{State: document.SignatureChanged, SignerName: "Nguyễn Văn A", SignerUnit: "UBND", Issuer: "CA của tỉnh", SignedAt: at, Certificates: [][]byte{an.Certificate.Raw}},
-		{State: document.SignatureIntact, SignerName: "Văn thư", Issuer: "CA của tỉnh", SignedAt: at.Add(time.Hour), Certificates: [][]byte{clerk.Certificate.Raw}},
+		{
+			State:        document.SignatureChanged,
+			SignerName:   "Nguyễn Văn A",
+			SignerUnit:   "UBND",
+			Issuer:       "CA của tỉnh",
+			SignedAt:     at,
+			Certificates: [][]byte{an.Certificate.Raw},
+		},
+		{
+			State:        document.SignatureIntact,
+			SignerName:   "Văn thư",
+			Issuer:       "CA của tỉnh",
+			SignedAt:     at.Add(time.Hour),
+			Certificates: [][]byte{clerk.Certificate.Raw},
+		},
 	}
 	diff := cmp.Diff(want, info.Signatures, cmpopts.IgnoreFields(document.Signature{}, "ValidFrom", "ValidUntil", "SignedBytes"))
 	if diff != "" {

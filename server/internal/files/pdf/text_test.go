@@ -50,8 +50,18 @@ func TestTextContent(t *testing.T) {
 	}{
 		{"accents are composed", "BT /F 12 Tf 50 700 Td (ABCA) Tj ET", []rune{'t', 'ê', 0x0301}, "tết"},
 		{"Vietnamese letters", "BT /F 12 Tf 50 700 Td (ABC) Tj 0 -20 Td (DEF) Tj ET", []rune("đồngườ"), "đồn\ngườ"},
-		{"every character on its own", "BT /F 12 Tf 1 0 0 1 50 700 Tm (w) Tj 1 0 0 1 58.7 700 Tm (o) Tj 1 0 0 1 65.3 700 Tm (r) Tj 1 0 0 1 69.3 700 Tm (d) Tj ET", nil, "word"},
-		{"out of order", "BT /F 12 Tf 1 0 0 1 50 700 Tm (bud) Tj 1 0 0 1 50 600 Tm (other) Tj 1 0 0 1 70.1 700 Tm (get) Tj ET", nil, "budget\nother"},
+		{
+			"every character on its own",
+			"BT /F 12 Tf 1 0 0 1 50 700 Tm (w) Tj 1 0 0 1 58.7 700 Tm (o) Tj 1 0 0 1 65.3 700 Tm (r) Tj 1 0 0 1 69.3 700 Tm (d) Tj ET",
+			nil,
+			"word",
+		},
+		{
+			"out of order",
+			"BT /F 12 Tf 1 0 0 1 50 700 Tm (bud) Tj 1 0 0 1 50 600 Tm (other) Tj 1 0 0 1 70.1 700 Tm (get) Tj ET",
+			nil,
+			"budget\nother",
+		},
 		{"gaps without spaces", "BT /F 12 Tf 50 700 Td [(two) -300 (words)] TJ ET", nil, "two words"},
 		{"kerning is no gap", "BT /F 12 Tf 50 700 Td [(A) 80 (V) 80 (A) -40 (B)] TJ ET", nil, "AVAB"},
 		{"columns are lines", "BT /F 12 Tf 50 700 Td (left) Tj 200 0 Td (right) Tj ET", nil, "left\nright"},
@@ -59,22 +69,85 @@ func TestTextContent(t *testing.T) {
 		{"sideways down", "BT /F 12 Tf 0 -1 1 0 300 300 Tm (down the side) Tj ET", nil, "down the side"},
 		{"upside down", "BT /F 12 Tf -1 0 0 -1 300 300 Tm (turned over) Tj ET", nil, "turned over"},
 		{"right to left", "BT /F 12 Tf 50 700 Td (CBA) Tj ET", []rune{'א', 'ב', 'ג'}, "אבג"},
-		{"beside the page", "BT /F 12 Tf 50 700 Td (on the page) Tj 0 200 Td (above it) Tj 600 -300 Td (beside it) Tj ET", nil, "on the page"},
-		{"letters from a fallback font", lineWithFallbackFontGlyphs("[(th) -556 (nh ph)] TJ", "1 0 0 1 60.01 700 Tm (a) Tj 1 0 0 1 96.7 700 Tm (o) Tj"), nil, "thanh pho"},
-		{"fallback font letter after a space", lineWithFallbackFontGlyphs("[(la ) -556 (y ban)] TJ", "1 0 0 1 62.67 700 Tm (u) Tj"), nil, "la uy ban"},
-		{"fallback font letter at the start", lineWithFallbackFontGlyphs("6.672 0 Td (n dinh) Tj", "1 0 0 1 50 700 Tm (o) Tj"), nil, "on dinh"},
-		{"consecutive fallback font letters", lineWithFallbackFontGlyphs("[(v) -556 (n d) -556 (u t)] TJ", "1 0 0 1 56 700 Tm (o) Tj 1 0 0 1 79.35 700 Tm (a) Tj 1 0 0 1 99.36 700 Tm (u) Tj"), nil, "von dau tu"},
-		{"a wide blank after a fallback font letter", lineWithFallbackFontGlyphs("[(S) -556 (:)] TJ", "1 0 0 1 58.01 700 Tm (o) Tj 1 0 0 1 86 700 Tm (/NQ) Tj"), nil, "So: /NQ"},
-		{"a narrow gap after a fallback font letter", lineWithFallbackFontGlyphs("[(t) -714 (ngu)] TJ", "1 0 0 1 53.336 700 Tm (u) Tj"), nil, "tu ngu"},
-		{"a horn that covers most of a space", lineWithFallbackFontGlyphs("[(t) -720 (do)] TJ", "1 0 0 1 53.336 700 Tm (A) Tj"), []rune("ự"), "tự do"},
+		{
+			"beside the page",
+			"BT /F 12 Tf 50 700 Td (on the page) Tj 0 200 Td (above it) Tj 600 -300 Td (beside it) Tj ET",
+			nil,
+			"on the page",
+		},
+		{
+			"letters from a fallback font",
+			lineWithFallbackFontGlyphs("[(th) -556 (nh ph)] TJ", "1 0 0 1 60.01 700 Tm (a) Tj 1 0 0 1 96.7 700 Tm (o) Tj"),
+			nil,
+			"thanh pho",
+		},
+		{
+			"fallback font letter after a space",
+			lineWithFallbackFontGlyphs("[(la ) -556 (y ban)] TJ", "1 0 0 1 62.67 700 Tm (u) Tj"),
+			nil,
+			"la uy ban",
+		},
+		{
+			"fallback font letter at the start",
+			lineWithFallbackFontGlyphs("6.672 0 Td (n dinh) Tj", "1 0 0 1 50 700 Tm (o) Tj"),
+			nil,
+			"on dinh",
+		},
+		{
+			"consecutive fallback font letters",
+			lineWithFallbackFontGlyphs(
+				"[(v) -556 (n d) -556 (u t)] TJ",
+				"1 0 0 1 56 700 Tm (o) Tj 1 0 0 1 79.35 700 Tm (a) Tj 1 0 0 1 99.36 700 Tm (u) Tj",
+			),
+			nil,
+			"von dau tu",
+		},
+		{
+			"a wide blank after a fallback font letter",
+			lineWithFallbackFontGlyphs("[(S) -556 (:)] TJ", "1 0 0 1 58.01 700 Tm (o) Tj 1 0 0 1 86 700 Tm (/NQ) Tj"),
+			nil,
+			"So: /NQ",
+		},
+		{
+			"a narrow gap after a fallback font letter",
+			lineWithFallbackFontGlyphs("[(t) -714 (ngu)] TJ", "1 0 0 1 53.336 700 Tm (u) Tj"),
+			nil,
+			"tu ngu",
+		},
+		{
+			"a horn that covers most of a space",
+			lineWithFallbackFontGlyphs("[(t) -720 (do)] TJ", "1 0 0 1 53.336 700 Tm (A) Tj"),
+			[]rune("ự"),
+			"tự do",
+		},
 		{"a field between two words", "BT /F 12 Tf 50 700 Td (No.) Tj 60 0 Td (/TB) Tj -39 0 Td (48211) Tj ET", nil, "No. 48211 /TB"},
-		{"a condensed heading", "BT /F 12 Tf -1 Tc 50 700 Td [(SEVERAL) -167 (WORDS) -167 (TOGETHER)] TJ ET", nil, "SEVERAL WORDS TOGETHER"},
+		{
+			"a condensed heading",
+			"BT /F 12 Tf -1 Tc 50 700 Td [(SEVERAL) -167 (WORDS) -167 (TOGETHER)] TJ ET",
+			nil,
+			"SEVERAL WORDS TOGETHER",
+		},
 		{"glyphs wider than their advance", "BT /F 12 Tf -1 Tc 50 700 Td [(SEVER) -167 (AL WORDS)] TJ ET", nil, "SEVERAL WORDS"},
 		{"a slanting label", "BT /F 12 Tf .7071 .7071 -.7071 .7071 300 300 Tm (up the hill) Tj ET", nil, "up the hill"},
 		{"steep and falling", "BT /F 12 Tf .5 -.866 .866 .5 300 300 Tm (down the hill) Tj ET", nil, "down the hill"},
-		{"labels side by side", "BT /F 12 Tf .7071 .7071 -.7071 .7071 300 300 Tm (one) Tj .7071 .7071 -.7071 .7071 320 300 Tm (two) Tj ET", nil, "one\ntwo"},
-		{"a watermark across the text", "BT /F 12 Tf 250 300 Td (what the page says) Tj 0 20 Td (and says again) Tj .7071 .7071 -.7071 .7071 250 280 Tm (copied by somebody) Tj ET", nil, "what the page says\nand says again"},
-		{"slanted glyphs on a horizontal baseline", "BT /F 12 Tf 1 0 .3 1 50 700 Tm (leaning) Tj 1 0 0 1 95 700 Tm (letters) Tj ET", nil, "leaning letters"},
+		{
+			"labels side by side",
+			"BT /F 12 Tf .7071 .7071 -.7071 .7071 300 300 Tm (one) Tj .7071 .7071 -.7071 .7071 320 300 Tm (two) Tj ET",
+			nil,
+			"one\ntwo",
+		},
+		{
+			"a watermark across the text",
+			"BT /F 12 Tf 250 300 Td (what the page says) Tj 0 20 Td (and says again) Tj .7071 .7071 -.7071 .7071 250 280 Tm (copied by somebody) Tj ET",
+			nil,
+			"what the page says\nand says again",
+		},
+		{
+			"slanted glyphs on a horizontal baseline",
+			"BT /F 12 Tf 1 0 .3 1 50 700 Tm (leaning) Tj 1 0 0 1 95 700 Tm (letters) Tj ET",
+			nil,
+			"leaning letters",
+		},
 		{"a ligature", "BT /F 12 Tf 50 700 Td (diAcult) Tj ET", []rune{0xFB03}, "difficult"},
 		{"nothing", "", nil, ""},
 	} {
@@ -93,7 +166,12 @@ func TestWordBoxesMatchRendering(t *testing.T) {
 	p := newPool(t, nil)
 	for _, box := range []string{"/MediaBox[0 0 400 300]", "/MediaBox[-100 50 500 450]/CropBox[20 80 420 380]"} {
 		for _, rotate := range []int{0, 90, 180, 270} {
-			for name, matrix := range map[string]string{"flat": "1 0 0 1 150 200", "up": "0 1 -1 0 150 200", "down": "0 -1 1 0 150 200", "over": "-1 0 0 -1 250 200"} {
+			for name, matrix := range map[string]string{
+				"flat": "1 0 0 1 150 200",
+				"up":   "0 1 -1 0 150 200",
+				"down": "0 -1 1 0 150 200",
+				"over": "-1 0 0 -1 250 200",
+			} {
 				t.Run(fmt.Sprintf("%s %d %s", box, rotate, name), func(t *testing.T) {
 					file := onePageFile(t, fmt.Sprintf("%s/Rotate %d", box, rotate), "BT /F 20 Tf "+matrix+" Tm (Hgwxpq) Tj ET")
 					text := readText(t, p, file, 1)
@@ -164,8 +242,15 @@ func FuzzLayOut(f *testing.F) {
 			x := float64(data[i]) * float64(step)
 			y := float64(data[i+1])
 			glyphs = append(glyphs, glyph{
-				char: rune(data[i+2]) + 'a', direction: int(data[i+3] & 3), spaceBefore: data[i+3]&4 != 0, inferredSpace: data[i+3]&8 != 0,
-				box: rect{x, y, x + float64(data[i+4]&15), y + float64(data[i+4]>>4)}, pdfiumCharIndex: i / 5, spaceX: x - 1, spaceY: y + 1, fromAnnotation: data[i+2]&64 != 0,
+				char:            rune(data[i+2]) + 'a',
+				direction:       int(data[i+3] & 3),
+				spaceBefore:     data[i+3]&4 != 0,
+				inferredSpace:   data[i+3]&8 != 0,
+				box:             rect{x, y, x + float64(data[i+4]&15), y + float64(data[i+4]>>4)},
+				pdfiumCharIndex: i / 5,
+				spaceX:          x - 1,
+				spaceY:          y + 1,
+				fromAnnotation:  data[i+2]&64 != 0,
 			})
 			if data[i+3]&16 != 0 {
 				glyphs[i/5].slantedBounds = &slantedBox{angle: float64(data[i+3] >> 5), u0: x, v0: y, u1: x + 5, v1: y + 10}

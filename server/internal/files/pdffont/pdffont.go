@@ -76,10 +76,16 @@ func describe(f *sfnt.Font) (types.Dict, error) {
 	box, boxErr := f.Bounds(nil, fixed.I(unitsPerEm), font.HintingNone)
 	m, metricsErr := f.Metrics(nil, fixed.I(unitsPerEm), font.HintingNone)
 	return types.Dict{
-		"Type": types.Name("FontDescriptor"), "FontName": types.Name("PHGHOP+" + name), "Flags": types.Integer(4),
-		"ItalicAngle": types.Integer(int(f.PostTable().ItalicAngle)), "StemV": types.Integer(80),
-		"FontBBox": types.NewIntegerArray(box.Min.X.Round(), -box.Max.Y.Round(), box.Max.X.Round(), -box.Min.Y.Round()), // sfnt's Y axis points down
-		"Ascent":   types.Integer(m.Ascent.Round()), "Descent": types.Integer(-m.Descent.Round()), "CapHeight": types.Integer(m.CapHeight.Round()),
+		"Type":        types.Name("FontDescriptor"),
+		"FontName":    types.Name("PHGHOP+" + name),
+		"Flags":       types.Integer(4),
+		"ItalicAngle": types.Integer(int(f.PostTable().ItalicAngle)),
+		"StemV":       types.Integer(80),
+		// sfnt's Y axis points down
+		"FontBBox":  types.NewIntegerArray(box.Min.X.Round(), -box.Max.Y.Round(), box.Max.X.Round(), -box.Min.Y.Round()),
+		"Ascent":    types.Integer(m.Ascent.Round()),
+		"Descent":   types.Integer(-m.Descent.Round()),
+		"CapHeight": types.Integer(m.CapHeight.Round()),
 	}, errors.Join(nameErr, boxErr, metricsErr)
 }
 
@@ -140,7 +146,11 @@ func (f *Subset) embedWith(add func(types.Object) (*types.IndirectRef, error)) (
 	name := f.descriptor["FontName"]
 	cid, err := add(types.Dict{
 		"Type": types.Name("Font"), "Subtype": types.Name("CIDFontType2"), "BaseFont": name, "CIDToGIDMap": types.Name("Identity"),
-		"CIDSystemInfo":  types.Dict{"Registry": types.StringLiteral("Adobe"), "Ordering": types.StringLiteral("Identity"), "Supplement": types.Integer(0)},
+		"CIDSystemInfo": types.Dict{
+			"Registry":   types.StringLiteral("Adobe"),
+			"Ordering":   types.StringLiteral("Identity"),
+			"Supplement": types.Integer(0),
+		},
 		"FontDescriptor": *descriptor, "DW": types.Integer(600), "W": widths,
 	})
 	if err != nil {

@@ -85,8 +85,14 @@ func (j *Writer) Finish(title string, sections []Section, bookmarks []Bookmark) 
 		layers = fmt.Sprintf("/OCProperties<</OCGs%s/D<</OFF%s>>>>", references(j.layers), references(j.hiddenLayers))
 	}
 	outline := j.writeOutline(bookmarks)
-	j.writeObject(catalogObject, "<</Type/Catalog/Lang(vi-VN)/Pages %d 0 R/Outlines %d 0 R/PageMode/UseOutlines/PageLabels<</Nums[%s]>>%s>>",
-		pageTreeObject, outline, &labels, layers)
+	j.writeObject(
+		catalogObject,
+		"<</Type/Catalog/Lang(vi-VN)/Pages %d 0 R/Outlines %d 0 R/PageMode/UseOutlines/PageLabels<</Nums[%s]>>%s>>",
+		pageTreeObject,
+		outline,
+		&labels,
+		layers,
+	)
 	j.writeObject(pageTreeObject, "<</Type/Pages/Count %d/Kids%s>>", len(pages), references(pages))
 	j.writeObject(infoObject, "<</Producer(phonghop)/Title%s>>", textString(title))
 	start := j.size

@@ -66,7 +66,8 @@ func VerifyAdded(file io.ReaderAt, knownSize, size int64, renderer Renderer) (ou
 	if same, err := isUnchanged(known, current); err != nil || !same {
 		return nil, errors.Join(ErrContentChanged, err)
 	}
-	if len(all) >= document.MaxSignatures || slices.ContainsFunc(all, func(s *foundSignature) bool { return s.State != document.SignatureIntact }) {
+	if len(all) >= document.MaxSignatures ||
+		slices.ContainsFunc(all, func(s *foundSignature) bool { return s.State != document.SignatureIntact }) {
 		return nil, ErrNotIntact
 	}
 	for _, s := range all {

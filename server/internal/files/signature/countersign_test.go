@@ -170,9 +170,19 @@ func TestWidgetsCannotCoverAPage(t *testing.T) {
 		"one widget": {"41 0 R", map[int]string{unusedFrom: "<</FT/Sig/T(x)/V<<>>/Kids[41 0 R]>>", 41: widget, 43: emptyForm}, "intact"},
 		"two widgets of one signature": {"41 0 R 42 0 R",
 			map[int]string{unusedFrom: "<</FT/Sig/T(x)/V<<>>/Kids[41 0 R 42 0 R]>>", 41: widget, 42: widget, 43: emptyForm}, "changed"},
-		"unsigned field with a background": {"40 0 R", map[int]string{unusedFrom: "<</Subtype/Widget/FT/Sig/T(x)/Rect[0 0 99 99]/MK<</BG[1]>>>>"}, "changed"},
-		"text field below a signature field": {"41 0 R",
-			map[int]string{unusedFrom: "<</FT/Sig/T(x)/Kids[41 0 R]>>", 41: "<</Subtype/Widget/Parent 40 0 R/FT/Tx/V(900)/Rect[0 0 99 99]>>"}, "changed"},
+		"unsigned field with a background": {
+			"40 0 R",
+			map[int]string{unusedFrom: "<</Subtype/Widget/FT/Sig/T(x)/Rect[0 0 99 99]/MK<</BG[1]>>>>"},
+			"changed",
+		},
+		"text field below a signature field": {
+			"41 0 R",
+			map[int]string{
+				unusedFrom: "<</FT/Sig/T(x)/Kids[41 0 R]>>",
+				41:         "<</Subtype/Widget/Parent 40 0 R/FT/Tx/V(900)/Rect[0 0 99 99]>>",
+			},
+			"changed",
+		},
 	} {
 		p := signaturetest.New(t, "To trinh")
 		p.Sign(an, signedAt)

@@ -31,7 +31,13 @@ const maxSignatureStampArea = 595 * 842 / 8
 // widgets, certificate validation data, and form defaults that no field uses. excluded maps object numbers to drawn
 // areas. The fields in signedBefore are always hashed.
 func (r *revision) hashObjects(signedBefore map[int]bool, excluded map[int]float64) (objectHashes, error) {
-	w := &objectHasher{revision: r, hashes: objectHashes{}, excludedAreas: excluded, usedFonts: map[string]bool{}, pendingObjectNumbers: slices.Sorted(maps.Keys(signedBefore))}
+	w := &objectHasher{
+		revision:             r,
+		hashes:               objectHashes{},
+		excludedAreas:        excluded,
+		usedFonts:            map[string]bool{},
+		pendingObjectNumbers: slices.Sorted(maps.Keys(signedBefore)),
+	}
 	root, form := maps.Clone(r.root), r.acroForm()
 	for _, name := range []string{"DSS", "Extensions", "MarkInfo", "Metadata", "Perms", "StructTreeRoot", "Version"} {
 		delete(root, name)

@@ -191,7 +191,12 @@ func (r *revision) signedFields() map[int]bool {
 
 // compareRevisions checks whether the file changed after each signature. It compares each signed revision with the next
 // one, and the last with the current file. The returned function gives the resulting state of a signature.
-func compareRevisions(file io.ReaderAt, size int64, last *revision, all []*foundSignature) (func(*foundSignature) document.SignatureState, error) {
+func compareRevisions(
+	file io.ReaderAt,
+	size int64,
+	last *revision,
+	all []*foundSignature,
+) (func(*foundSignature) document.SignatureState, error) {
 	var ends []int64
 	for _, s := range all {
 		if s.State == document.SignatureIntact && (len(ends) == 0 || ends[len(ends)-1] != s.signedRangeEnd) {

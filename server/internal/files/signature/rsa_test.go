@@ -40,7 +40,12 @@ func TestVariantsOfRSASignatures(t *testing.T) {
 	}
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	check(err)
-	template := &x509.Certificate{SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "An"}, NotBefore: signedAt, NotAfter: signedAt.AddDate(1, 0, 0)}
+	template := &x509.Certificate{
+		SerialNumber: big.NewInt(1),
+		Subject:      pkix.Name{CommonName: "An"},
+		NotBefore:    signedAt,
+		NotAfter:     signedAt.AddDate(1, 0, 0),
+	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	check(err)
 	certificate, err := x509.ParseCertificate(der)

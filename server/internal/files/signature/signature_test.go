@@ -73,9 +73,18 @@ func TestSignerAndTime(t *testing.T) {
 		t.Errorf("unsigned file: got %v, want no signatures", got)
 	}
 	pdf.Sign(person, signedAt)
-	want := document.Signature{State: document.SignatureIntact, SignerName: "Nguyễn Thị Ánh Tuyết", SignerUnit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", SignedAt: signedAt,
-		ValidFrom: person.Certificate.NotBefore, ValidUntil: person.Certificate.NotAfter, SignedBytes: int64(len(pdf.Bytes())),
-		Certificates: [][]byte{person.Certificate.Raw}, Result: trust.Result{Trusted: true}}
+	want := document.Signature{
+		State:        document.SignatureIntact,
+		SignerName:   "Nguyễn Thị Ánh Tuyết",
+		SignerUnit:   "UBND tỉnh Thừa Thiên Huế",
+		Issuer:       "CA của phòng",
+		SignedAt:     signedAt,
+		ValidFrom:    person.Certificate.NotBefore,
+		ValidUntil:   person.Certificate.NotAfter,
+		SignedBytes:  int64(len(pdf.Bytes())),
+		Certificates: [][]byte{person.Certificate.Raw},
+		Result:       trust.Result{Trusted: true},
+	}
 	if diff := cmp.Diff([]document.Signature{want}, verifyFile(t, pdf.Bytes(), root)); diff != "" {
 		t.Error(diff)
 	}
@@ -127,8 +136,12 @@ func TestChangesAfterSigning(t *testing.T) {
 		}},
 		{"same content rewritten", "intact", func(p *signaturetest.PDF) { p.SetText("To trinh") }},
 		{"a note on the page", "changed", func(p *signaturetest.PDF) {
-			p.AppendUpdate(map[int]string{3: "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R 9 0 R]>>",
-				9: "<</Type/Annot/Subtype/Text/Rect[10 10 30 30]/Contents(x)>>"})
+			p.AppendUpdate(
+				map[int]string{
+					3: "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R 9 0 R]>>",
+					9: "<</Type/Annot/Subtype/Text/Rect[10 10 30 30]/Contents(x)>>",
+				},
+			)
 		}},
 		{"seal image replaced", "changed", func(p *signaturetest.PDF) {
 			p.AppendUpdate(map[int]string{8: "<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Length 0>>\nstream\n\nendstream"})

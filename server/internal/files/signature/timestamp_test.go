@@ -63,7 +63,11 @@ func TestExpiryAndRevocationAreJudgedAtTheCertifiedTime(t *testing.T) { // [H19b
 	none := func([]byte) []byte { return nil }
 	forOtherData := func([]byte) []byte { return authority.Timestamp([]byte("other"), year(2022)) }
 	const keyCompromise = 1
-	stolen := signer.RevocationListAt(year(2024), x509.RevocationListEntry{SerialNumber: signer.Certificate.SerialNumber, RevocationTime: year(2024), ReasonCode: keyCompromise})
+	stolen := signer.RevocationListAt(year(2024), x509.RevocationListEntry{
+		SerialNumber:   signer.Certificate.SerialNumber,
+		RevocationTime: year(2024),
+		ReasonCode:     keyCompromise,
+	})
 	for name, c := range map[string]struct {
 		claimed       int
 		own, document func([]byte) []byte
@@ -108,7 +112,9 @@ func TestExpiryAndRevocationAreJudgedAtTheCertifiedTime(t *testing.T) { // [H19b
 
 func TestDocumentTimestampDoesNotCertifyALaterSignature(t *testing.T) {
 	authority := signtest.NewTimestampAuthority()
-	stamped := withDocumentTimestamp(t, readTestFile(t, "signed-at-1830.pdf"), func(data []byte) []byte { return authority.Timestamp(data, signedAt) })
+	stamped := withDocumentTimestamp(t, readTestFile(t, "signed-at-1830.pdf"), func(data []byte) []byte {
+		return authority.Timestamp(data, signedAt)
+	})
 	prepared, err := pades.Prepare(stamped, pades.Field{Time: signedAt, Page: 1})
 	if err != nil {
 		t.Fatal(err)

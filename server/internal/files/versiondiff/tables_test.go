@@ -33,7 +33,12 @@ type table struct {
 func budget() table {
 	t := table{labelWidth: 70, margin: 20}
 	for i := range 110 {
-		t.rows = append(t.rows, []string{fmt.Sprint("Trạm y tế xã ", string(rune('A'+i%26))), fmt.Sprintf("12.%03d", 7*i), fmt.Sprint(i % 9), ""})
+		t.rows = append(t.rows, []string{
+			fmt.Sprint("Trạm y tế xã ", string(rune('A'+i%26))),
+			fmt.Sprintf("12.%03d", 7*i),
+			fmt.Sprint(i % 9),
+			"",
+		})
 	}
 	return t
 }
@@ -125,8 +130,14 @@ func TestChangesInRealTables(t *testing.T) {
 		{"digit in the next cell", "12.280 | 4>12.28 | 04", func(t *table) { t.rows[40][1], t.rows[40][2] = "12.28", "04" }},
 		{"emptied cell", "5>", func(t *table) { t.rows[50][2] = "" }},
 		{"value in the next cell", "5>5", func(t *table) { move(t.rows[50]) }},
-		{"value in the next cell of narrow columns", "5>5", func(t *table) { move(t.rows[50]); t.labelWidth = 100 }},
-		{"first value in the next cell of wide columns", "0>0", func(t *table) { move(t.rows[0]); t.labelWidth = 40 }},
+		{"value in the next cell of narrow columns", "5>5", func(t *table) {
+			move(t.rows[50])
+			t.labelWidth = 100
+		}},
+		{"first value in the next cell of wide columns", "0>0", func(t *table) {
+			move(t.rows[0])
+			t.labelWidth = 40
+		}},
 	}
 	var tables []table
 	for i, c := range cases {

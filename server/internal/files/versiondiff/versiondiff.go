@@ -22,8 +22,11 @@ const (
 
 // Compare returns the changes from one version to another. There are none if either has no readable page.
 func Compare(oldPages, newPages []outline.Page) protocol.Changes {
-	out := protocol.Changes{OldUnread: unreadPages(oldPages), NewUnread: unreadPages(newPages),
-		Recognized: slices.ContainsFunc(slices.Concat(oldPages, newPages), func(p outline.Page) bool { return p.Recognized })}
+	out := protocol.Changes{
+		OldUnread:  unreadPages(oldPages),
+		NewUnread:  unreadPages(newPages),
+		Recognized: slices.ContainsFunc(slices.Concat(oldPages, newPages), func(p outline.Page) bool { return p.Recognized }),
+	}
 	older := wordsOf(oldPages)
 	newer := wordsOf(newPages)
 	if len(out.OldUnread) == len(oldPages) || len(out.NewUnread) == len(newPages) || len(older) == 0 || len(newer) == 0 {
@@ -111,9 +114,13 @@ func describe(h hunk, older, newer []word) protocol.Change {
 	removed := older[h.a0:h.a1]
 	added := newer[h.b0:h.b1]
 	at := newer[min(h.b0, len(newer)-1)]
-	c := protocol.Change{Old: quote(removed, maxQuotedWords), New: quote(added, maxQuotedWords), Moved: h.isMove,
+	c := protocol.Change{
+		Old:        quote(removed, maxQuotedWords),
+		New:        quote(added, maxQuotedWords),
+		Moved:      h.isMove,
 		Minor:      !h.isMove && slices.EqualFunc(removed, added, differsOnlyInForm),
-		Recognized: isRecognized(removed...) || isRecognized(at, older[min(h.a0, len(older)-1)])}
+		Recognized: isRecognized(removed...) || isRecognized(at, older[min(h.a0, len(older)-1)]),
+	}
 	if len(added) == 0 {
 		x := at.Box[0] - 2
 		if h.b0 == len(newer) || h.b0 > 0 && !removed[0].startsParagraph {

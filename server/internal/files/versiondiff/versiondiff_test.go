@@ -94,7 +94,11 @@ func TestScans(t *testing.T) {
 }
 
 func TestHunksTurnTheOldTextIntoTheNew(t *testing.T) {
-	pieces := rapid.SliceOfN(rapid.SampledFrom([]string{"a ", "B. ", "1 ", "2", "\t", "\n", "\f", "^", "Điều ", "c d e f g h i k ", "“"}), 60, 400)
+	pieces := rapid.SliceOfN(
+		rapid.SampledFrom([]string{"a ", "B. ", "1 ", "2", "\t", "\n", "\f", "^", "Điều ", "c d e f g h i k ", "“"}),
+		60,
+		400,
+	)
 	rapid.Check(t, func(t *rapid.T) {
 		a := pagesOf(strings.Join(pieces.Draw(t, "old"), ""))
 		b := pagesOf(strings.Join(pieces.Draw(t, "new"), ""))

@@ -46,8 +46,9 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 		subject, about := s.describeDraft("Trình "+verb, state, v)
 		out = append(out, request{
 			requestID: requestID{Topic: requestTopic(step, ref), Occasion: previous.At.UnixMilli()},
-			people:    people, expires: previous.At.Add(deliveryPeriod),
-			subject: subject,
+			people:    people,
+			expires:   previous.At.Add(deliveryPeriod),
+			subject:   subject,
 			text: name + " đang chờ " + formOfAddress(state) + verb + ".\n" + about +
 				"\nKính đề nghị " + formOfAddress(state) + "xem xét, " + verb + where,
 		}, s.commentRequest(state, v, now))

@@ -68,7 +68,11 @@ func (s Service) QueueIssued(ctx context.Context) {
 	}
 	for _, issued := range s.Registry.IssuedForMail(s.Registry.Now().Add(-deliveryPeriod)) {
 		if err := s.queue(ctx, issued); err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrClosed) {
-			slog.Error("cannot queue e-mails for an issued document; will retry", "meeting", issued.Meeting, "kind", issued.Type, "err", err)
+			slog.Error("cannot queue e-mails for an issued document; will retry",
+				"meeting", issued.Meeting,
+				"kind", issued.Type,
+				"err", err,
+			)
 		}
 	}
 }
@@ -109,7 +113,12 @@ func (s Service) emailStates(ctx context.Context, meetingID string, v meeting.Of
 }
 
 // Addressees returns the people of meeting.State.OfficialAddressees, with the state of their e-mail.
-func (s Service) Addressees(ctx context.Context, meetingID string, state meeting.State, v meeting.OfficialVersion) (out []protocol.Addressee, err error) {
+func (s Service) Addressees(
+	ctx context.Context,
+	meetingID string,
+	state meeting.State,
+	v meeting.OfficialVersion,
+) (out []protocol.Addressee, err error) {
 	contacts, err := s.Mail.Store.Contacts(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("read contacts: %w", err)
@@ -194,7 +203,12 @@ func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.
 }
 
 // emails returns an e-mail for each reader who is still on the roster, has an address, and has no e-mail with the version yet.
-func (s Service) emails(ctx context.Context, meetingID string, state meeting.State, v meeting.OfficialVersion) (out []mailqueue.Email, err error) {
+func (s Service) emails(
+	ctx context.Context,
+	meetingID string,
+	state meeting.State,
+	v meeting.OfficialVersion,
+) (out []mailqueue.Email, err error) {
 	contacts, err := s.Mail.Store.Contacts(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("read contacts: %w", err)
@@ -207,8 +221,13 @@ func (s Service) emails(ctx context.Context, meetingID string, state meeting.Sta
 	for _, p := range state.OfficialAddressees(v, room, s.Registry.Now()) {
 		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" && !s.hasExpired(room.People[p.ID]) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
-			out = append(out, mailqueue.Email{Person: p.ID, To: mail.Address{Name: p.Name, Address: address},
-				Subject: s.announcementSubject(state, v), Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" + cmp.Or(room.Org.IssuerName(state.Body, v.Issuing.Issuer), room.Name)})
+			out = append(out, mailqueue.Email{
+				Person:  p.ID,
+				To:      mail.Address{Name: p.Name, Address: address},
+				Subject: s.announcementSubject(state, v),
+				Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" +
+					cmp.Or(room.Org.IssuerName(state.Body, v.Issuing.Issuer), room.Name),
+			})
 		}
 	}
 	return out, nil

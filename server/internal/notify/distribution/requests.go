@@ -149,8 +149,13 @@ func (s Service) requestEmails(ctx context.Context, r request) (out []mailqueue.
 		address := contacts[who].Mail
 		if address != "" && p.ID != "" && !room.Locked[who] && !s.hasExpired(p) {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
-			out = append(out, mailqueue.Email{Person: who, To: mail.Address{Name: p.Name, Address: address}, Metadata: metadata,
-				Subject: r.subject, Text: greeting + "\n\n" + r.text + "\n\n" + cmp.Or(room.Org.IssuerName(r.body, ""), room.Name)})
+			out = append(out, mailqueue.Email{
+				Person:   who,
+				To:       mail.Address{Name: p.Name, Address: address},
+				Metadata: metadata,
+				Subject:  r.subject,
+				Text:     greeting + "\n\n" + r.text + "\n\n" + cmp.Or(room.Org.IssuerName(r.body, ""), room.Name),
+			})
 		}
 	}
 	return out, nil

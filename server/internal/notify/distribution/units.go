@@ -25,7 +25,11 @@ func (s Service) queueUnitInvitations(ctx context.Context) {
 func (s Service) queueUnitInvitation(ctx context.Context, invitation engine.OpenUnitInvitation) error {
 	m := invitation.Meeting
 	room := s.Registry.Roster().State()
-	r := request{people: room.UnitRecipients(invitation.Unit), subject: "Đề nghị cử người dự họp: " + m.Title, expires: s.Mail.Now().Add(unitInvitationDeliveryPeriod)}
+	r := request{
+		people:  room.UnitRecipients(invitation.Unit),
+		subject: "Đề nghị cử người dự họp: " + m.Title,
+		expires: s.Mail.Now().Add(unitInvitationDeliveryPeriod),
+	}
 	r.Topic = m.ID + "/" + string(invitation.Unit)
 	r.Occasion = m.Starts.Unix()
 	r.text = room.Org.Units[invitation.Unit].Name + " được mời dự: " + m.Title + ".\n"

@@ -57,7 +57,13 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	}
 	event.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))
 	if to.Address != "" {
-		event.AddAttendee(to.Address, ics.WithCN(sanitizeParam(to.Name)), ics.ParticipationRoleReqParticipant, ics.ParticipationStatusNeedsAction, ics.WithRSVP(!withdrawn))
+		event.AddAttendee(
+			to.Address,
+			ics.WithCN(sanitizeParam(to.Name)),
+			ics.ParticipationRoleReqParticipant,
+			ics.ParticipationStatusNeedsAction,
+			ics.WithRSVP(!withdrawn),
+		)
 	}
 	var b bytes.Buffer
 	if err := calendar.SerializeTo(&b, ics.WithNewLineWindows); err != nil {
@@ -84,5 +90,8 @@ func sanitizeText(s string) string { return strings.ToValidUTF8(strings.ReplaceA
 // sanitizeParam replaces the iCalendar parameter delimiters in a name with spaces. It does not escape them, because
 // calendar programs interpret escapes differently.
 func sanitizeParam(s string) string {
-	return strings.Join(strings.FieldsFunc(sanitizeText(s), func(r rune) bool { return r <= ' ' || strings.ContainsRune(`,;:"'\`, r) }), " ")
+	return strings.Join(
+		strings.FieldsFunc(sanitizeText(s), func(r rune) bool { return r <= ' ' || strings.ContainsRune(`,;:"'\`, r) }),
+		" ",
+	)
 }

@@ -83,8 +83,13 @@ func (inv Invitation) isWithdrawnFor(recipient meeting.PersonID) bool {
 
 // changeNames holds the Vietnamese name of each change in an updated invitation.
 var changeNames = map[string]string{
-	protocol.ChangedTime: "thời gian", protocol.ChangedPlace: "địa điểm", protocol.ChangedTitle: "tên cuộc họp", protocol.ChangedChair: "người chủ trì",
-	protocol.ChangedAgenda: "chương trình", protocol.ChangedItems: "nội dung được mời dự", protocol.ChangedWording: "nội dung giấy mời",
+	protocol.ChangedTime:    "thời gian",
+	protocol.ChangedPlace:   "địa điểm",
+	protocol.ChangedTitle:   "tên cuộc họp",
+	protocol.ChangedChair:   "người chủ trì",
+	protocol.ChangedAgenda:  "chương trình",
+	protocol.ChangedItems:   "nội dung được mời dự",
+	protocol.ChangedWording: "nội dung giấy mời",
 }
 
 // subjectAndBody returns the subject and the plain text of an e-mail. The recipient can understand the text without
@@ -94,7 +99,10 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 	issuer := inv.Data.Issuer()
 	held := recipient.LastSent
 	letter := func(lines ...string) string {
-		return strings.Join(slices.Concat([]string{"Kính gửi: " + nameWithPosition(recipient.Participant), ""}, lines, []string{"", issuer}), "\n")
+		return strings.Join(
+			slices.Concat([]string{"Kính gửi: " + nameWithPosition(recipient.Participant), ""}, lines, []string{"", issuer}),
+			"\n",
+		)
 	}
 	switch {
 	case inv.State.IsCancelled():
@@ -138,7 +146,10 @@ func (inv Invitation) announceChanges(held Revision, changes []string) (subject 
 		lines = append(lines, sentence("Lý do: ", reason))
 	}
 	if !held.Starts.IsZero() && !held.Starts.Equal(inv.Revision.Starts) {
-		lines = append(lines, formatDateTime("Cuộc họp không diễn ra lúc ", inv.Data, held.Starts)+" như đã mời. Đề nghị đại biểu xác nhận lại việc dự họp theo thời gian mới.")
+		lines = append(lines,
+			formatDateTime("Cuộc họp không diễn ra lúc ", inv.Data, held.Starts)+
+				" như đã mời. Đề nghị đại biểu xác nhận lại việc dự họp theo thời gian mới.",
+		)
 	} else if held.Starts.Equal(inv.Revision.Starts) && !held.Ends.Equal(inv.Revision.Ends) && !inv.Revision.Ends.IsZero() {
 		lines = append(lines, formatDateTime("Cuộc họp dự kiến kết thúc lúc ", inv.Data, inv.Revision.Ends)+".")
 	}
@@ -256,7 +267,8 @@ func (inv Invitation) TextForSMSOrChat() string {
 	case revision.Starts.IsZero() && !moved.Starts.IsZero():
 		return inv.postponementText(moved.Starts)
 	case moved.Reason != "":
-		return title + " đổi lịch." + sentence(" Lý do: ", moved.Reason) + details + " Đề nghị đại biểu xác nhận việc dự họp. " + issuer + " trân trọng kính mời."
+		return title + " đổi lịch." + sentence(" Lý do: ", moved.Reason) + details +
+			" Đề nghị đại biểu xác nhận việc dự họp. " + issuer + " trân trọng kính mời."
 	case revision.Corrects:
 		return title + " có thay đổi." + details + " " + issuer + " trân trọng kính mời."
 	}

@@ -26,8 +26,12 @@ var sender = mail.Address{Name: `Văn phòng UBND, thành phố "Hải Lam"`, Ad
 // agenda item.
 func sampleMeeting() meeting.State {
 	return meeting.State{
-		Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11; nhiệm kỳ 2026-2031 của Ủy ban nhân dân thành phố Hải Lam", Place: "Phòng họp số 1, tầng 2",
-			Starts: time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC), Ends: time.Date(2026, 11, 24, 4, 30, 0, 0, time.UTC)},
+		Description: meeting.Description{
+			Title:  "Phiên họp thường kỳ tháng 11; nhiệm kỳ 2026-2031 của Ủy ban nhân dân thành phố Hải Lam",
+			Place:  "Phòng họp số 1, tầng 2",
+			Starts: time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC),
+			Ends:   time.Date(2026, 11, 24, 4, 30, 0, 0, time.UTC),
+		},
 		Phase: meeting.Published,
 		People: map[meeting.PersonID]meeting.Participant{
 			"minh": {Person: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch", Member: true, Roles: []meeting.Role{meeting.Chair}},
@@ -46,8 +50,19 @@ func sampleMeeting() meeting.State {
 
 func newInvitation(m meeting.State, previous Revision) Invitation {
 	office := roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.City, Place: "Hải Lam"}.Propose(org.State{}))}
-	return Invitation{Data: generator.MeetingData{Room: "Phòng họp số 1", Office: office, Meeting: record.BuildPlannedMeeting(m), Zone: workday.VietnamTimeZone}, State: m, Meeting: "m",
-		Previous: previous, Revision: previous.Next(m, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
+	return Invitation{
+		Data: generator.MeetingData{
+			Room:    "Phòng họp số 1",
+			Office:  office,
+			Meeting: record.BuildPlannedMeeting(m),
+			Zone:    workday.VietnamTimeZone,
+		},
+		State:    m,
+		Meeting:  "m",
+		Previous: previous,
+		Revision: previous.Next(m, false),
+		At:       time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC),
+	}
 }
 
 func recipient(m meeting.State, id meeting.PersonID, lastSent Revision) Recipient {
@@ -157,7 +172,9 @@ func TestEmailAnnouncesChanges(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !strings.HasPrefix(moved.Subject, "Thay đổi") || !strings.Contains(moved.Text, "08 giờ 00, thứ Tư, ngày 25 tháng 11 năm 2026") || !strings.Contains(moved.Text, "Hội trường") {
+	if !strings.HasPrefix(moved.Subject, "Thay đổi") ||
+		!strings.Contains(moved.Text, "08 giờ 00, thứ Tư, ngày 25 tháng 11 năm 2026") ||
+		!strings.Contains(moved.Text, "Hội trường") {
 		t.Errorf("%s\n%s", moved.Subject, moved.Text)
 	}
 	_, value := parseEvent(t, moved.Calendar)
@@ -187,8 +204,13 @@ func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, value := parseEvent(t, email.Calendar)
-		if email.CalendarMethod != "CANCEL" || !email.NoAttachments || value(ics.ComponentPropertyStatus) != "CANCELLED" || value(ics.ComponentPropertySequence) != "2" ||
-			value(ics.ComponentPropertyDtStart) != "20261124T010000Z" || !strings.Contains(email.Text, "thu hồi giấy mời") || !strings.Contains(email.Text, "08 giờ 00, thứ Ba") {
+		if email.CalendarMethod != "CANCEL" ||
+			!email.NoAttachments ||
+			value(ics.ComponentPropertyStatus) != "CANCELLED" ||
+			value(ics.ComponentPropertySequence) != "2" ||
+			value(ics.ComponentPropertyDtStart) != "20261124T010000Z" ||
+			!strings.Contains(email.Text, "thu hồi giấy mời") ||
+			!strings.Contains(email.Text, "08 giờ 00, thứ Ba") {
 			t.Errorf("%s\n%s\n%s", email.Subject, email.Text, email.Calendar)
 		}
 	}
@@ -220,7 +242,12 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 			t.Fatalf("Mailing: %v, %d e-mails", err, len(sent.Emails))
 		}
 		email := sent.Emails[0]
-		deliveries = append(deliveries, mailqueue.Delivery{Person: email.Person, Address: email.To.Address, State: mailqueue.Sent, Metadata: email.Metadata})
+		deliveries = append(deliveries, mailqueue.Delivery{
+			Person:   email.Person,
+			Address:  email.To.Address,
+			State:    mailqueue.Sent,
+			Metadata: email.Metadata,
+		})
 		if _, last, err = RecipientStatuses(m, nil, deliveries); err != nil {
 			t.Fatal(err)
 		}

@@ -43,8 +43,15 @@ func digest(parts ...any) string {
 // or zero. If nothing has changed, the result has the same Sequence as e. Items and Wording are left empty.
 func (e Revision) Next(m meeting.State, withdrawn bool) Revision {
 	planned := record.BuildPlannedMeeting(m).Invitation
-	out := Revision{Sequence: e.Sequence, Starts: m.Starts, Ends: m.Ends, Place: m.Place, Cancelled: withdrawn || m.IsCancelled(),
-		Title: digest(m.Title), Chair: digest(nameWithPosition(planned.Chair))}
+	out := Revision{
+		Sequence:  e.Sequence,
+		Starts:    m.Starts,
+		Ends:      m.Ends,
+		Place:     m.Place,
+		Cancelled: withdrawn || m.IsCancelled(),
+		Title:     digest(m.Title),
+		Chair:     digest(nameWithPosition(planned.Chair)),
+	}
 	if len(m.Sittings) == 0 { // later changes to the agenda are the meeting's own decisions
 		var items []string
 		for _, i := range planned.Agenda {

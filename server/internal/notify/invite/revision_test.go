@@ -26,7 +26,11 @@ type sendingFixture struct {
 
 func (f *sendingFixture) load() (Invitation, []Status) {
 	f.t.Helper()
-	people, previous, err := RecipientStatuses(f.state, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}, "moi": {Mail: "moi@hailam.gov.vn"}}, f.deliveries)
+	people, previous, err := RecipientStatuses(
+		f.state,
+		map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}, "moi": {Mail: "moi@hailam.gov.vn"}},
+		f.deliveries,
+	)
 	if err != nil {
 		f.t.Fatal(err)
 	}
@@ -47,7 +51,12 @@ func (f *sendingFixture) sendDue() map[roster.PersonID]mailqueue.Email {
 	out := map[roster.PersonID]mailqueue.Email{}
 	for _, e := range mailing.Emails {
 		out[e.Person] = e
-		f.deliveries = append(f.deliveries, mailqueue.Delivery{Person: e.Person, Address: e.To.Address, State: mailqueue.Sent, Metadata: e.Metadata})
+		f.deliveries = append(f.deliveries, mailqueue.Delivery{
+			Person:   e.Person,
+			Address:  e.To.Address,
+			State:    mailqueue.Sent,
+			Metadata: e.Metadata,
+		})
 	}
 	return out
 }
@@ -152,7 +161,10 @@ func TestEmailsExplainEachChange(t *testing.T) {
 		{"Thay đổi nội dung được mời dự: ", "Giấy mời này thay giấy mời đã gửi."},
 		{"Thu hồi giấy mời: ", "xin thu hồi giấy mời"},
 		{"Giấy mời: ", "trân trọng kính mời"},
-		{"Thay đổi thời gian: ", "Lý do: Chủ tịch đi công tác.\nCuộc họp không diễn ra lúc 08 giờ 00, thứ Ba, ngày 24 tháng 11 năm 2026 như đã mời. Đề nghị đại biểu xác nhận lại"},
+		{
+			"Thay đổi thời gian: ",
+			"Lý do: Chủ tịch đi công tác.\nCuộc họp không diễn ra lúc 08 giờ 00, thứ Ba, ngày 24 tháng 11 năm 2026 như đã mời. Đề nghị đại biểu xác nhận lại",
+		},
 		{"Hoãn cuộc họp: ", "ngày 01 tháng 12 năm 2026. Lý do: Chờ ý kiến của tỉnh. Thời gian họp sẽ được thông báo sau."},
 		{"Thay đổi thời gian: ", "ngày 08 tháng 12 năm 2026"},
 		{"Hủy cuộc họp: ", "ngày 08 tháng 12 năm 2026. Lý do: Bão số 9."},

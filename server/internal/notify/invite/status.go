@@ -34,7 +34,11 @@ type emailMetadata struct {
 
 // RecipientStatuses returns the invitation status of all invitees in order of precedence, followed by that of former
 // invitees. The last argument is the latest version of the invitation that was sent.
-func RecipientStatuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deliveries []mailqueue.Delivery) (all []Status, last Revision, err error) {
+func RecipientStatuses(
+	m meeting.State,
+	contacts map[roster.PersonID]roster.Contact,
+	deliveries []mailqueue.Delivery,
+) (all []Status, last Revision, err error) {
 	byPerson := map[roster.PersonID]*Status{}
 	for _, delivery := range deliveries {
 		var metadata emailMetadata
@@ -127,8 +131,16 @@ func (s Status) NeedsEmail(revision Revision) bool {
 // is the one in the last e-mail that was sent or is queued, or else the person's latest copy.
 func (inv Invitation) DescribeInvitee(s Status, copies Copies) protocol.Invitee {
 	last := s.LastDelivery
-	out := protocol.Invitee{Person: s.Person, Name: s.Name, Mail: s.Address, State: string(last.State), At: last.At, Code: last.Code, ServerReply: last.ServerReply,
-		Text: inv.personalText(s)}
+	out := protocol.Invitee{
+		Person:      s.Person,
+		Name:        s.Name,
+		Mail:        s.Address,
+		State:       string(last.State),
+		At:          last.At,
+		Code:        last.Code,
+		ServerReply: last.ServerReply,
+		Text:        inv.personalText(s),
+	}
 	if last.State == mailqueue.Sent && s.LastRevision.Cancelled {
 		out.State = protocol.EmailWithdrawn
 	}

@@ -10,7 +10,15 @@ import (
 
 func TestDeadlineCalendar(t *testing.T) {
 	assignedAt := time.Date(2027, 1, 4, 5, 0, 0, 0, time.UTC)
-	sample := task.Task{ID: "t1", Description: "BÍ MẬT", Due: "2027-01-13", AssignedAt: assignedAt, UpdatedAt: assignedAt, Assigner: task.Party{Person: "an", Name: "Trần Thị An"}, Assignee: task.Party{Person: "binh"}}
+	sample := task.Task{
+		ID:          "t1",
+		Description: "BÍ MẬT",
+		Due:         "2027-01-13",
+		AssignedAt:  assignedAt,
+		UpdatedAt:   assignedAt,
+		Assigner:    task.Party{Person: "an", Name: "Trần Thị An"},
+		Assignee:    task.Party{Person: "binh"},
+	}
 	others := []task.Task{sample, sample, sample, sample}
 	for i := range others {
 		others[i].ID = task.ID("other-" + string(rune('a'+i)))
@@ -31,7 +39,13 @@ func TestDeadlineCalendar(t *testing.T) {
 		return string(data)
 	}
 	first := feedFor(sample)
-	for _, want := range []string{"UID:t1@phonghop\r\n", "SEQUENCE:0\r\n", "DTSTART;VALUE=DATE:20270113\r\n", "DTEND;VALUE=DATE:20270114\r\n", "SUMMARY:Hạn việc: Trần Thị An giao ngày 04/01/2027\r\n"} {
+	for _, want := range []string{
+		"UID:t1@phonghop\r\n",
+		"SEQUENCE:0\r\n",
+		"DTSTART;VALUE=DATE:20270113\r\n",
+		"DTEND;VALUE=DATE:20270114\r\n",
+		"SUMMARY:Hạn việc: Trần Thị An giao ngày 04/01/2027\r\n",
+	} {
 		if !strings.Contains(first, want) {
 			t.Errorf("calendar lacks %q:\n%s", want, first)
 		}
@@ -40,7 +54,9 @@ func TestDeadlineCalendar(t *testing.T) {
 	sample.UpdatedAt = assignedAt.Add(time.Hour)
 	sample.Revision++
 	next := feedFor(sample)
-	if !strings.Contains(next, "UID:t1@phonghop\r\n") || !strings.Contains(next, "SEQUENCE:1\r\n") || !strings.Contains(next, "DATE:20270120") {
+	if !strings.Contains(next, "UID:t1@phonghop\r\n") ||
+		!strings.Contains(next, "SEQUENCE:1\r\n") ||
+		!strings.Contains(next, "DATE:20270120") {
 		t.Errorf("calendar after the due date changed:\n%s", next)
 	}
 }

@@ -34,8 +34,12 @@ func TestFailuresDoNotQuoteOtherServices(t *testing.T) {
 		{"SMTP that refuses", "554 5.7.1 Client host rejected", "", "554 5.7.1 Client host rejected"},
 		{"SMTP that refuses the greeting", "220 mail", "504 5.5.2 Helo command rejected", "504 5.5.2 Helo command rejected"},
 	} {
-		server := mailqueue.SMTP{Host: "host", Port: "25", Greeting: "room.example.vn",
-			Dial: func(context.Context, string, string) (net.Conn, error) { return scriptedPeer(c.banner, c.reply), nil }}
+		server := mailqueue.SMTP{
+			Host:     "host",
+			Port:     "25",
+			Greeting: "room.example.vn",
+			Dial:     func(context.Context, string, string) (net.Conn, error) { return scriptedPeer(c.banner, c.reply), nil },
+		}
 		_, err := server.Open(t.Context())
 		if f, ok := errors.AsType[*mailqueue.SendFailure](err); !ok || f.ServerReply != c.want {
 			t.Errorf("%s: got %v, want the reply %q", c.name, err, c.want)

@@ -19,7 +19,13 @@ func TestOwnName(t *testing.T) {
 		"10.0.0.3": {"hop.local."}, "hop.local": {"10.0.0.3"},
 		"127.0.0.1": {"localhost.localdomain"}, "localhost.localdomain": {"127.0.0.1"},
 	}
-	for ip, want := range map[string]string{"10.0.0.1": "hop.hailam.gov.vn", "10.0.0.2": "[10.0.0.2]", "10.0.0.3": "[10.0.0.3]", "127.0.0.1": "[127.0.0.1]", "fd00::1": "[IPv6:fd00::1]"} {
+	for ip, want := range map[string]string{
+		"10.0.0.1":  "hop.hailam.gov.vn",
+		"10.0.0.2":  "[10.0.0.2]",
+		"10.0.0.3":  "[10.0.0.3]",
+		"127.0.0.1": "[127.0.0.1]",
+		"fd00::1":   "[IPv6:fd00::1]",
+	} {
 		if got := ownName(t.Context(), dns, &net.TCPAddr{IP: net.ParseIP(ip), Port: 4000}); got != want {
 			t.Errorf("%s: %s, want %s", ip, got, want)
 		}

@@ -46,7 +46,13 @@ func (s *Service) discardPending(ctx context.Context) error {
 	all, err := s.Store.ListPending(ctx)
 	for _, m := range all {
 		for _, email := range m.Emails {
-			outcome := Delivery{MailingID: m.ID, Person: email.Person, State: Refused, Code: protocol.MailDiscarded, At: s.Now()}
+			outcome := Delivery{
+				MailingID: m.ID,
+				Person:    email.Person,
+				State:     Refused,
+				Code:      protocol.MailDiscarded,
+				At:        s.Now(),
+			}
 			if err := s.Store.SaveOutcome(ctx, outcome); err != nil {
 				return err
 			}

@@ -48,7 +48,11 @@ func (m Message) Write(w io.Writer) error {
 	out.SetMessageIDWithValue(sanitizeHeader(m.ID))
 	out.SetBodyString(gomail.TypeTextPlain, strings.ToValidUTF8(m.Text, "?"))
 	if len(m.Calendar) > 0 { // Outlook and Gmail expect the calendar as an alternative to the text
-		out.AddAlternativeString(gomail.ContentType("text/calendar; method="+m.CalendarMethod), string(m.Calendar), gomail.WithPartEncoding(gomail.EncodingB64))
+		out.AddAlternativeString(
+			gomail.ContentType("text/calendar; method="+m.CalendarMethod),
+			string(m.Calendar),
+			gomail.WithPartEncoding(gomail.EncodingB64),
+		)
 	}
 	for _, f := range m.Attachments {
 		if err := out.AttachReader("", bytes.NewReader(f.Data), attachmentHeaders(f)); err != nil {
@@ -78,6 +82,8 @@ func sanitizeAddress(a mail.Address) mail.Address {
 // sanitizeHeader makes text safe to use as a header value. The result cannot inject further headers, and mail clients
 // do not mistake it for an RFC 2047 encoded word.
 func sanitizeHeader(s string) string {
-	words := strings.FieldsFunc(strings.ToValidUTF8(s, "?"), func(r rune) bool { return r == 0x7f || !unicode.IsGraphic(r) || unicode.IsSpace(r) })
+	words := strings.FieldsFunc(strings.ToValidUTF8(s, "?"), func(r rune) bool {
+		return r == 0x7f || !unicode.IsGraphic(r) || unicode.IsSpace(r)
+	})
 	return strings.ReplaceAll(strings.Join(words, " "), "=?", "= ?")
 }

@@ -17,12 +17,21 @@ import (
 
 func sampleMessage() Message {
 	return Message{
-		ID: "a1.p7@hailam.gov.vn", From: mail.Address{Name: "Văn phòng Ủy ban nhân dân thành phố Hải Lam, tỉnh Quảng Ninh", Address: "vanphong@hailam.gov.vn"},
-		To:   mail.Address{Name: "Nguyễn Thị Hồng Hạnh", Address: "hanh@hailam.gov.vn"},
-		Date: time.Date(2026, 11, 20, 8, 30, 0, 0, workday.VietnamTimeZone), Subject: "Giấy mời dự Phiên họp thường kỳ tháng 11 của Ủy ban nhân dân thành phố Hải Lam nhiệm kỳ 2026-2031",
-		Text:     "Kính gửi: Nguyễn Thị Hồng Hạnh\n\nTrân trọng kính mời.\n.\nMột dòng = một ý.",
-		Calendar: []byte("BEGIN:VCALENDAR\r\nEND:VCALENDAR\r\n"), CalendarMethod: "REQUEST",
-		Attachments: []Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: bytes.Repeat([]byte("%PDF-"), 100)}, {Name: "lich.ics", MediaType: "application/ics", Data: []byte("x")}},
+		ID: "a1.p7@hailam.gov.vn",
+		From: mail.Address{
+			Name:    "Văn phòng Ủy ban nhân dân thành phố Hải Lam, tỉnh Quảng Ninh",
+			Address: "vanphong@hailam.gov.vn",
+		},
+		To:             mail.Address{Name: "Nguyễn Thị Hồng Hạnh", Address: "hanh@hailam.gov.vn"},
+		Date:           time.Date(2026, 11, 20, 8, 30, 0, 0, workday.VietnamTimeZone),
+		Subject:        "Giấy mời dự Phiên họp thường kỳ tháng 11 của Ủy ban nhân dân thành phố Hải Lam nhiệm kỳ 2026-2031",
+		Text:           "Kính gửi: Nguyễn Thị Hồng Hạnh\n\nTrân trọng kính mời.\n.\nMột dòng = một ý.",
+		Calendar:       []byte("BEGIN:VCALENDAR\r\nEND:VCALENDAR\r\n"),
+		CalendarMethod: "REQUEST",
+		Attachments: []Attachment{
+			{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: bytes.Repeat([]byte("%PDF-"), 100)},
+			{Name: "lich.ics", MediaType: "application/ics", Data: []byte("x")},
+		},
 	}
 }
 
@@ -63,7 +72,11 @@ func TestMessageRoundTrip(t *testing.T) {
 	}
 	calendarPart := nextPart(t, alternatives)
 	mediaType, params, err := mime.ParseMediaType(calendarPart.Header.Get("Content-Type"))
-	if err != nil || mediaType != "text/calendar" || params["method"] != "REQUEST" || params["charset"] != "UTF-8" || !bytes.Equal(decodeBase64(t, calendarPart), m.Calendar) {
+	if err != nil ||
+		mediaType != "text/calendar" ||
+		params["method"] != "REQUEST" ||
+		params["charset"] != "UTF-8" ||
+		!bytes.Equal(decodeBase64(t, calendarPart), m.Calendar) {
 		t.Errorf("the calendar's entry is %s with %v, %v", mediaType, params, err)
 	}
 	for _, want := range m.Attachments {

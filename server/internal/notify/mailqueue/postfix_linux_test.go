@@ -90,14 +90,16 @@ func startPostfix(t *testing.T) (dir, certificate string) {
 	for name, content := range map[string]string{
 		"main.cf": strings.ReplaceAll(postfixMainCF, "DIR", dir), "master.cf": master,
 		"smtpd.conf": "pwcheck_method: auxprop\nauxprop_plugin: sasldb\nmech_list: PLAIN LOGIN\nsasldb_path: " + dir + "/sasl/db\n",
-		"tls.pem":    string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})) + string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: conf.Certificates[0].Certificate[0]})),
+		"tls.pem": string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})) +
+			string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: conf.Certificates[0].Certificate[0]})),
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
 	shell := func(script string) {
-		out, err := exec.CommandContext(context.WithoutCancel(t.Context()), "sh", "-ec", "PATH=$PATH:/usr/sbin; cd $0; "+script, dir).CombinedOutput()
+		out, err := exec.CommandContext(context.WithoutCancel(t.Context()), "sh", "-ec", "PATH=$PATH:/usr/sbin; cd $0; "+script, dir).
+			CombinedOutput()
 		if err != nil {
 			log, _ := os.ReadFile(dir + "/log")
 			t.Fatalf("%s: %v\n%s%s", script, err, out, log)
@@ -128,12 +130,36 @@ func TestPostfix(t *testing.T) {
 		{"relaying for the LAN", "relay", mailqueue.SMTP{}, own, outside, 0, ""},
 		{"default greeting", "strict", mailqueue.SMTP{}, own, inside, 0, ""},
 		{"configured greeting", "strict", mailqueue.SMTP{Greeting: "hop.hailam.gov.vn"}, own, inside, 0, ""},
-		{"localhost as greeting", "strict", mailqueue.SMTP{Greeting: "localhost"}, own, inside, 0, protocol.MailGreetingRejected + " queued"},
+		{
+			"localhost as greeting",
+			"strict",
+			mailqueue.SMTP{Greeting: "localhost"},
+			own,
+			inside,
+			0,
+			protocol.MailGreetingRejected + " queued",
+		},
 		{"unknown sender", "strict", mailqueue.SMTP{}, "nobody@hailam.gov.vn", inside, 0, protocol.MailSenderRejected + " queued"},
 		{"login", "submission", login, own, outside, 0, ""},
 		{"no login", "submission", mailqueue.SMTP{}, own, inside, 0, protocol.MailNotPermitted + " queued"},
-		{"wrong password", "submission", mailqueue.SMTP{User: "vanphong", Password: "x", Certificate: certificate}, own, inside, 0, protocol.MailSignInFailed + " queued"},
-		{"self-signed certificate", "submission", mailqueue.SMTP{User: "vanphong", Password: "secret"}, own, inside, 0, protocol.MailCertificateUntrusted + " queued"},
+		{
+			"wrong password",
+			"submission",
+			mailqueue.SMTP{User: "vanphong", Password: "x", Certificate: certificate},
+			own,
+			inside,
+			0,
+			protocol.MailSignInFailed + " queued",
+		},
+		{
+			"self-signed certificate",
+			"submission",
+			mailqueue.SMTP{User: "vanphong", Password: "secret"},
+			own,
+			inside,
+			0,
+			protocol.MailCertificateUntrusted + " queued",
+		},
 		{"login", "smtps", login, own, outside, 0, ""},
 		{"no login", "smtps", mailqueue.SMTP{Certificate: certificate}, own, inside, 0, protocol.MailNotPermitted + " queued"},
 		{"login", "plain", login, own, inside, 0, protocol.MailNoEncryption + " queued"},
@@ -150,8 +176,14 @@ func TestPostfix(t *testing.T) {
 			conn, err := c.client.Open(t.Context())
 			if err == nil {
 				defer conn.Close()
-				err = conn.Send(t.Context(), mailqueue.Message{ID: "1@hailam.gov.vn", From: mail.Address{Name: "Văn phòng", Address: c.from}, To: mail.Address{Address: c.to}, Date: time.Now(),
-					Subject: "Giấy mời", Text: "Kính mời" + strings.Repeat(" họp", c.size/4)})
+				err = conn.Send(t.Context(), mailqueue.Message{
+					ID:      "1@hailam.gov.vn",
+					From:    mail.Address{Name: "Văn phòng", Address: c.from},
+					To:      mail.Address{Address: c.to},
+					Date:    time.Now(),
+					Subject: "Giấy mời",
+					Text:    "Kính mời" + strings.Repeat(" họp", c.size/4),
+				})
 			}
 			got := ""
 			if f, failed := errors.AsType[*mailqueue.SendFailure](err); failed {

@@ -96,9 +96,14 @@ type retryState struct {
 
 // New creates a Service. Call Run to start sending.
 func New(c Config) *Service {
-	return &Service{Config: c, wakeUpSignal: make(chan struct{}, 1), retryByEmail: map[emailKey]*retryState{},
-		update: func(context.Context) bool { return true }, onQueued: func(context.Context, Mailing) {},
-		isCurrent: func(context.Context, Email) (bool, error) { return true, nil }}
+	return &Service{
+		Config:       c,
+		wakeUpSignal: make(chan struct{}, 1),
+		retryByEmail: map[emailKey]*retryState{},
+		update:       func(context.Context) bool { return true },
+		onQueued:     func(context.Context, Mailing) {},
+		isCurrent:    func(context.Context, Email) (bool, error) { return true, nil },
+	}
 }
 
 // OnQueued makes Send call f with each mailing that it has stored. Call OnQueued before Send.
@@ -232,7 +237,8 @@ func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
 			d := dueEmail{emailKey: emailKey{all[i].ID, email.Person}, mailing: &all[i], email: email}
 			if retry := s.retryByEmail[d.emailKey]; retry != nil {
 				d.attempts = retry.attempts
-				if delay := retry.nextAttempt.Sub(now); delay > 0 && delay <= maxRetryDelay && !s.isExpired(&all[i]) { // longer: the clock was set back
+				if delay := retry.nextAttempt.Sub(now); delay > 0 && delay <= maxRetryDelay && !s.isExpired(&all[i]) {
+					// longer: the clock was set back
 					next = min(next, delay)
 					continue
 				}
@@ -309,7 +315,12 @@ func (s *Service) shouldSend(ctx context.Context, d dueEmail) (bool, error) {
 	s.mu.Lock()
 	delete(s.retryByEmail, d.emailKey)
 	s.mu.Unlock()
-	return false, s.Store.SaveOutcome(ctx, Delivery{MailingID: d.mailingID, Person: d.person, State: Replaced, At: s.Now()})
+	return false, s.Store.SaveOutcome(ctx, Delivery{
+		MailingID: d.mailingID,
+		Person:    d.person,
+		State:     Replaced,
+		At:        s.Now(),
+	})
 }
 
 func toFailure(err error) *SendFailure {
@@ -400,8 +411,16 @@ func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *SendFailure) {
 
 func (s *Service) buildMessage(d dueEmail) Message {
 	from := s.Sender()
-	m := Message{ID: messageID(d.emailKey.mailingID+"\n"+string(d.person), from), From: from, To: d.email.To, Date: d.mailing.QueuedAt,
-		Subject: d.email.Subject, Text: d.email.Text, Calendar: d.email.Calendar, CalendarMethod: d.email.CalendarMethod}
+	m := Message{
+		ID:             messageID(d.emailKey.mailingID+"\n"+string(d.person), from),
+		From:           from,
+		To:             d.email.To,
+		Date:           d.mailing.QueuedAt,
+		Subject:        d.email.Subject,
+		Text:           d.email.Text,
+		Calendar:       d.email.Calendar,
+		CalendarMethod: d.email.CalendarMethod,
+	}
 	if s.RoomURL != nil && s.RoomURL() != "" { // not stored with the e-mail, because the address may change meanwhile
 		m.Text += "\n\nĐịa chỉ ứng dụng (mở trong mạng của cơ quan): " + s.RoomURL()
 	}

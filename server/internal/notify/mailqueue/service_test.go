@@ -40,12 +40,23 @@ func newFixture(t *testing.T) *fixture {
 
 // start starts a new Service that uses the fixture's existing store, as after a server restart.
 func (fx *fixture) start() {
-	fx.Service = mailqueue.New(mailqueue.Config{Store: fx.store, Fixed: &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: fx.mail.Dial},
-		From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: time.Now, Log: slog.New(slog.NewTextHandler(&fx.log, nil))})
+	fx.Service = mailqueue.New(mailqueue.Config{
+		Store: fx.store,
+		Fixed: &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: fx.mail.Dial},
+		From:  mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"},
+		Now:   time.Now,
+		Log:   slog.New(slog.NewTextHandler(&fx.log, nil)),
+	})
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
-	go func() { fx.Run(ctx); close(ended) }()
-	fx.stop = func() { cancel(); <-ended }
+	go func() {
+		fx.Run(ctx)
+		close(ended)
+	}()
+	fx.stop = func() {
+		cancel()
+		<-ended
+	}
 	// Wait until the service is idle. A busy service could pick up a new mailing before it receives that mailing's
 	// wake-up signal. The late signal would then cause a second attempt to send the mailing.
 	synctest.Wait()
@@ -56,10 +67,20 @@ func address(n int) string { return "p" + strconv.Itoa(n) + "@hailam.gov.vn" }
 // enqueue queues one e-mail to each of the first n test recipients. The e-mails expire in two days.
 func (fx *fixture) enqueue(id string, n int) {
 	fx.t.Helper()
-	m := mailqueue.Mailing{ID: id, MeetingID: "m", QueuedAt: time.Now(), Expires: time.Now().Add(48 * time.Hour),
-		Attachments: []mailqueue.Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: []byte("%PDF-")}}}
+	m := mailqueue.Mailing{
+		ID:          id,
+		MeetingID:   "m",
+		QueuedAt:    time.Now(),
+		Expires:     time.Now().Add(48 * time.Hour),
+		Attachments: []mailqueue.Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: []byte("%PDF-")}},
+	}
 	for i := range n {
-		m.Emails = append(m.Emails, mailqueue.Email{Person: roster.PersonID("p" + strconv.Itoa(i)), To: mail.Address{Name: "Trần Thị An", Address: address(i)}, Subject: "Giấy mời", Text: "Kính mời"})
+		m.Emails = append(m.Emails, mailqueue.Email{
+			Person:  roster.PersonID("p" + strconv.Itoa(i)),
+			To:      mail.Address{Name: "Trần Thị An", Address: address(i)},
+			Subject: "Giấy mời",
+			Text:    "Kính mời",
+		})
 	}
 	if err := fx.Send(fx.t.Context(), m); err != nil {
 		fx.t.Fatal(err)
@@ -104,11 +125,22 @@ func (fx *fixture) wantRecipients(want ...string) {
 func TestSomeRecipientsAreRefused(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
-		fx.mail.RcptReplies = map[string]string{address(0): "550 5.1.1 <p0>: no such user here", address(2): "552 5.2.2 mailbox full", address(4): "554 5.7.1 blocked by the recipient"}
+		fx.mail.RcptReplies = map[string]string{
+			address(0): "550 5.1.1 <p0>: no such user here",
+			address(2): "552 5.2.2 mailbox full",
+			address(4): "554 5.7.1 blocked by the recipient",
+		}
 		fx.enqueue("one", 6)
 		fx.enqueue("one", 6) // the client retries after a lost reply
 		synctest.Wait()
-		want := []string{"refused " + protocol.MailNoMailbox, "sent ", "refused " + protocol.MailMailboxFull, "sent ", "refused " + protocol.MailRefused, "sent "}
+		want := []string{
+			"refused " + protocol.MailNoMailbox,
+			"sent ",
+			"refused " + protocol.MailMailboxFull,
+			"sent ",
+			"refused " + protocol.MailRefused,
+			"sent ",
+		}
 		fx.wantStates(want...)
 		fx.wantRecipients(address(1), address(3), address(5))
 		if all, _ := fx.Deliveries(t.Context(), "m"); all[0].ServerReply != "550 5.1.1 <p0>: no such user here" {
@@ -293,7 +325,10 @@ func TestRestartDuringSending(t *testing.T) {
 func TestSlowMailServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
-		fx.mail.OnMessage = func(string) bool { time.Sleep(5 * time.Minute); return true }
+		fx.mail.OnMessage = func(string) bool {
+			time.Sleep(5 * time.Minute)
+			return true
+		}
 		fx.enqueue("one", 2)
 		time.Sleep(time.Hour)
 		fx.wantStates("sent ", "sent ")
@@ -383,7 +418,10 @@ func TestNewerEmailReplacesPendingOne(t *testing.T) {
 func TestEmailIsReplacedWhileQueueIsBeingSent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
-		fx.mail.OnMessage = func(string) bool { time.Sleep(10 * time.Second); return true }
+		fx.mail.OnMessage = func(string) bool {
+			time.Sleep(10 * time.Second)
+			return true
+		}
 		fx.enqueue("one", 2)
 		time.Sleep(5 * time.Second)
 		fx.enqueue("two", 2)

@@ -48,7 +48,14 @@ func (s *Service) LoadSettings(ctx context.Context) error {
 func (s *Service) Settings() protocol.MailSettings {
 	if c := s.Fixed; c != nil {
 		port, _ := strconv.Atoi(c.Port)
-		return protocol.MailSettings{Host: c.Host, Port: port, From: s.From.Address, User: c.User, Greeting: c.Greeting, Fixed: true}
+		return protocol.MailSettings{
+			Host:     c.Host,
+			Port:     port,
+			From:     s.From.Address,
+			User:     c.User,
+			Greeting: c.Greeting,
+			Fixed:    true,
+		}
 	}
 	out := s.savedSettings()
 	out.Password = ""
@@ -158,7 +165,14 @@ func (s *Service) mailServer() *SMTP {
 	if s.Fixed != nil || c.Host == "" {
 		return s.Fixed
 	}
-	return &SMTP{Host: c.Host, Port: strconv.Itoa(c.Port), User: c.User, Password: c.Password, Greeting: c.Greeting, Certificate: c.Certificate}
+	return &SMTP{
+		Host:        c.Host,
+		Port:        strconv.Itoa(c.Port),
+		User:        c.User,
+		Password:    c.Password,
+		Greeting:    c.Greeting,
+		Certificate: c.Certificate,
+	}
 }
 
 func (s *Service) connect(ctx context.Context) (*Conn, error) {
@@ -201,8 +215,14 @@ func (s *Service) SendTest(ctx context.Context, to string) *SendFailure {
 	}
 	defer conn.Close()
 	from := s.Sender()
-	f := toFailure(conn.Send(ctx, Message{ID: messageID(uuid.NewString(), from), From: from, To: mail.Address{Address: to}, Date: s.Now(),
-		Subject: "Thư thử của Phòng họp không giấy", Text: "Máy chủ phòng họp đã gửi được thư điện tử. Không cần trả lời thư này.\n\n" + from.Name}))
+	f := toFailure(conn.Send(ctx, Message{
+		ID:      messageID(uuid.NewString(), from),
+		From:    from,
+		To:      mail.Address{Address: to},
+		Date:    s.Now(),
+		Subject: "Thư thử của Phòng họp không giấy",
+		Text:    "Máy chủ phòng họp đã gửi được thư điện tử. Không cần trả lời thư này.\n\n" + from.Name,
+	}))
 	if f == nil {
 		s.wakeUp() // the mail server works, so queued e-mails need not wait for their next retry
 	}

@@ -69,7 +69,12 @@ func (s *SMTP) Open(ctx context.Context) (*Conn, error) {
 
 // handshake greets the server, starts TLS if available, and authenticates.
 func (s *SMTP) handshake(ctx context.Context, c *Conn) (err error) {
-	conf := &tls.Config{ServerName: s.Host, MinVersion: tls.VersionTLS12, InsecureSkipVerify: true, VerifyConnection: s.verifyCertificate} //nolint:gosec // verifyCertificate checks it
+	conf := &tls.Config{
+		ServerName:         s.Host,
+		MinVersion:         tls.VersionTLS12,
+		InsecureSkipVerify: true,
+		VerifyConnection:   s.verifyCertificate,
+	} //nolint:gosec // verifyCertificate checks it
 	conn := c.conn
 	if s.Port == implicitTLSPort {
 		conn = tls.Client(conn, conf)

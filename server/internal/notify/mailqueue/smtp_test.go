@@ -50,7 +50,13 @@ func sendVia(t *testing.T, c *mailqueue.SMTP, server *smtptest.Server) string {
 	conn, err := c.Open(t.Context())
 	if err == nil {
 		defer conn.Close()
-		err = conn.Send(t.Context(), mailqueue.Message{ID: "1@hailam.gov.vn", From: mail.Address{Address: "vanphong@hailam.gov.vn"}, To: mail.Address{Address: "an@hailam.gov.vn"}, Date: time.Now(), Text: "Kính mời"})
+		err = conn.Send(t.Context(), mailqueue.Message{
+			ID:   "1@hailam.gov.vn",
+			From: mail.Address{Address: "vanphong@hailam.gov.vn"},
+			To:   mail.Address{Address: "an@hailam.gov.vn"},
+			Date: time.Now(),
+			Text: "Kính mời",
+		})
 	}
 	var f *mailqueue.SendFailure
 	if errors.As(err, &f) {
@@ -70,16 +76,61 @@ func TestSMTPAuth(t *testing.T) {
 		client *mailqueue.SMTP
 		want   string
 	}{
-		{"plain", &smtptest.Server{TLS: conf, User: "vp", Password: "mật khẩu"}, &mailqueue.SMTP{User: "vp", Password: "mật khẩu", Roots: roots}, ""},
-		{"login", &smtptest.Server{TLS: conf, User: "vp", Password: "1", OffersOnlyAuthLogin: true}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
-		{"implicit TLS", &smtptest.Server{TLS: conf, ImplicitTLS: true, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
-		{"implicit TLS with an untrusted certificate", &smtptest.Server{TLS: conf, ImplicitTLS: true}, &mailqueue.SMTP{}, protocol.MailCertificateUntrusted},
-		{"wrong password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "2", Roots: roots}, protocol.MailSignInFailed},
+		{
+			"plain",
+			&smtptest.Server{TLS: conf, User: "vp", Password: "mật khẩu"},
+			&mailqueue.SMTP{User: "vp", Password: "mật khẩu", Roots: roots},
+			"",
+		},
+		{
+			"login",
+			&smtptest.Server{TLS: conf, User: "vp", Password: "1", OffersOnlyAuthLogin: true},
+			&mailqueue.SMTP{User: "vp", Password: "1", Roots: roots},
+			"",
+		},
+		{
+			"implicit TLS",
+			&smtptest.Server{TLS: conf, ImplicitTLS: true, User: "vp", Password: "1"},
+			&mailqueue.SMTP{User: "vp", Password: "1", Roots: roots},
+			"",
+		},
+		{
+			"implicit TLS with an untrusted certificate",
+			&smtptest.Server{TLS: conf, ImplicitTLS: true},
+			&mailqueue.SMTP{},
+			protocol.MailCertificateUntrusted,
+		},
+		{
+			"wrong password",
+			&smtptest.Server{TLS: conf, User: "vp", Password: "1"},
+			&mailqueue.SMTP{User: "vp", Password: "2", Roots: roots},
+			protocol.MailSignInFailed,
+		},
 		{"no password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{Roots: roots}, protocol.MailSignInFailed},
-		{"no encryption", &smtptest.Server{User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1"}, protocol.MailNoEncryption},
-		{"untrusted certificate", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1"}, protocol.MailCertificateUntrusted},
-		{"another confirmed certificate", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Certificate: strings.Repeat("0", 64)}, protocol.MailCertificateUntrusted},
-		{"confirmed certificate", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Certificate: fingerprintOf(conf)}, ""},
+		{
+			"no encryption",
+			&smtptest.Server{User: "vp", Password: "1"},
+			&mailqueue.SMTP{User: "vp", Password: "1"},
+			protocol.MailNoEncryption,
+		},
+		{
+			"untrusted certificate",
+			&smtptest.Server{TLS: conf, User: "vp", Password: "1"},
+			&mailqueue.SMTP{User: "vp", Password: "1"},
+			protocol.MailCertificateUntrusted,
+		},
+		{
+			"another confirmed certificate",
+			&smtptest.Server{TLS: conf, User: "vp", Password: "1"},
+			&mailqueue.SMTP{User: "vp", Password: "1", Certificate: strings.Repeat("0", 64)},
+			protocol.MailCertificateUntrusted,
+		},
+		{
+			"confirmed certificate",
+			&smtptest.Server{TLS: conf, User: "vp", Password: "1"},
+			&mailqueue.SMTP{User: "vp", Password: "1", Certificate: fingerprintOf(conf)},
+			"",
+		},
 		{"untrusted certificate without a password", &smtptest.Server{TLS: conf}, &mailqueue.SMTP{}, ""},
 		{"local relay without TLS or authentication", &smtptest.Server{}, &mailqueue.SMTP{}, ""},
 	} {

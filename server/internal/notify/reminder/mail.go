@@ -41,12 +41,20 @@ func (n EmailNotifier) Remind(ctx context.Context, batch MorningBatch) error {
 		return fmt.Errorf("read contacts: %w", err)
 	}
 	room := n.Roster()
-	out := mailqueue.Mailing{ID: batch.ID, MeetingID: batch.ID, QueuedAt: batch.At, Expires: batch.At.Add(reminderDeliveryTimeout)}
+	out := mailqueue.Mailing{
+		ID:        batch.ID,
+		MeetingID: batch.ID,
+		QueuedAt:  batch.At,
+		Expires:   batch.At.Add(reminderDeliveryTimeout),
+	}
 	for _, digest := range batch.Digests {
 		person, inRoster := room.People[digest.To]
 		if address := contacts[digest.To].Mail; inRoster && address != "" {
 			out.Emails = append(out.Emails, mailqueue.Email{
-				Person: digest.To, To: mail.Address{Name: person.Name, Address: address}, Subject: formatSubject(batch, digest), Text: formatBody(room.Name, person, batch, digest),
+				Person:  digest.To,
+				To:      mail.Address{Name: person.Name, Address: address},
+				Subject: formatSubject(batch, digest),
+				Text:    formatBody(room.Name, person, batch, digest),
 			})
 		}
 	}

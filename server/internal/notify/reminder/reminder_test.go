@@ -64,7 +64,13 @@ func (*fixture) Digests(m MorningBatch) (out []string) {
 }
 
 func (fx *fixture) service() *Service {
-	return &Service{Tasks: fx, Settings: fx, Notifier: fx, Now: func() time.Time { return time.Now().Add(fx.clockOffset) }, Log: slog.New(slog.DiscardHandler)}
+	return &Service{
+		Tasks:    fx,
+		Settings: fx,
+		Notifier: fx,
+		Now:      func() time.Time { return time.Now().Add(fx.clockOffset) },
+		Log:      slog.New(slog.DiscardHandler),
+	}
 }
 
 // withFixture runs a test with a fake clock that starts at noon on Monday, 4 January 2027. The fixture has one task,
@@ -75,7 +81,17 @@ func withFixture(t *testing.T, f func(t *testing.T, fx *fixture)) {
 		start := time.Date(2027, 1, 4, 12, 0, 0, 0, workday.VietnamTimeZone)
 		time.Sleep(time.Until(start))
 		fx := &fixture{settings: map[string]string{}, seenBatches: map[string]bool{}}
-		fx.openTasks = []task.Task{{ID: "t1", Due: "2027-01-13", AssignedAt: start, State: task.Accepted, Since: start, Assignee: task.Party{Person: "binh"}, Assigner: task.Party{Person: "an"}}}
+		fx.openTasks = []task.Task{
+			{
+				ID:         "t1",
+				Due:        "2027-01-13",
+				AssignedAt: start,
+				State:      task.Accepted,
+				Since:      start,
+				Assignee:   task.Party{Person: "binh"},
+				Assigner:   task.Party{Person: "an"},
+			},
+		}
 		f(t, fx)
 	})
 }
@@ -83,7 +99,10 @@ func withFixture(t *testing.T, f func(t *testing.T, fx *fixture)) {
 func (fx *fixture) runForDays(days int) {
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
-	go func() { fx.service().Run(ctx); close(done) }()
+	go func() {
+		fx.service().Run(ctx)
+		close(done)
+	}()
 	time.Sleep(time.Duration(days)*24*time.Hour + time.Second)
 	cancel()
 	<-done
@@ -120,13 +139,19 @@ func TestServerDownAcrossDeadline(t *testing.T) {
 func TestNoDuplicateAfterCrash(t *testing.T) {
 	for name, injectFault := range map[string]func(fx *fixture){
 		"crash before the batch started": func(fx *fixture) { fx.nextWriteErr = errors.New("killed") },
-		"crash before sending":           func(fx *fixture) { fx.settings[progressSettingPrefix] = "2027-01-05T05:00:00Z 2027-01-06T00:30:00Z" },
+		"crash before sending": func(fx *fixture) {
+			fx.settings[progressSettingPrefix] = "2027-01-05T05:00:00Z 2027-01-06T00:30:00Z"
+		},
 		"crash after sending": func(fx *fixture) {
 			fx.settings[progressSettingPrefix] = "2027-01-05T05:00:00Z 2027-01-06T00:30:00Z"
 			fx.seenBatches["tasks/2027-01-06T00:30:00Z"] = true
 			fx.sent = []string{"06/01 07:30 binh 1"}
 		},
-		"notifier down": func(fx *fixture) { fx.remindErr = errors.New("no route"); fx.runForDays(1); fx.remindErr = nil },
+		"notifier down": func(fx *fixture) {
+			fx.remindErr = errors.New("no route")
+			fx.runForDays(1)
+			fx.remindErr = nil
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
@@ -189,12 +214,22 @@ func (queue *fakeMailQueue) Send(_ context.Context, m mailqueue.Mailing) error {
 
 func TestEmailOmitsTaskContent(t *testing.T) {
 	queue := &fakeMailQueue{}
-	room := roster.State{Name: "Phòng họp số 1", People: map[roster.PersonID]roster.Person{"binh": {ID: "binh", Name: "Lê Văn Bình", Position: "Giám đốc"}, "an": {ID: "an"}}}
+	room := roster.State{
+		Name:   "Phòng họp số 1",
+		People: map[roster.PersonID]roster.Person{"binh": {ID: "binh", Name: "Lê Văn Bình", Position: "Giám đốc"}, "an": {ID: "an"}},
+	}
 	m := MorningBatch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{
-		"t1": {Description: "BÍ MẬT", Due: "2027-01-13", Source: task.Source{Title: "Thông báo kết luận số 45/TB-VP"}}, "t2": {Description: "BÍ MẬT"},
+		"t1": {Description: "BÍ MẬT", Due: "2027-01-13", Source: task.Source{Title: "Thông báo kết luận số 45/TB-VP"}},
+		"t2": {Description: "BÍ MẬT"},
 	}}
 	for _, person := range []task.PersonID{"an", "binh", "gone"} {
-		m.Digests = append(m.Digests, task.ReminderDigest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}, {To: person, Task: "t2", Reason: task.NotAccepted, Days: 2}}})
+		m.Digests = append(m.Digests, task.ReminderDigest{
+			To: person,
+			Reminders: []task.Reminder{
+				{To: person, Task: "t1", Reason: task.PastDue, Days: 3},
+				{To: person, Task: "t2", Reason: task.NotAccepted, Days: 2},
+			},
+		})
 	}
 	err := (EmailNotifier{queue, func() roster.State { return room }}).Remind(t.Context(), m)
 	if err != nil || len(queue.sent) != 1 || len(queue.sent[0].Emails) != 1 {

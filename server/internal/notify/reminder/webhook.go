@@ -40,11 +40,13 @@ const (
 // NewWebhook validates the service URL and the shared secret ("whsec_" followed by base64).
 func NewWebhook(address, secret string) (*Webhook, error) {
 	if !webhook.IsAllowedURL(address) {
-		return nil, fmt.Errorf("%q is not a URL such as https://tin-nhan.example.vn/nhac-viec; plain HTTP is allowed only for localhost", address)
+		return nil, fmt.Errorf("%q is not a URL such as https://tin-nhan.example.vn/nhac-viec; plain HTTP is allowed only for localhost",
+			address)
 	}
 	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, webhook.SecretPrefix))
 	if err != nil || len(key) < minSecretBytes || len(key) > maxSecretBytes {
-		return nil, fmt.Errorf("the secret must be whsec_ and %d to %d random bytes as base64: echo whsec_$(openssl rand -base64 32)", minSecretBytes, maxSecretBytes)
+		return nil, fmt.Errorf("the secret must be whsec_ and %d to %d random bytes as base64: echo whsec_$(openssl rand -base64 32)",
+			minSecretBytes, maxSecretBytes)
 	}
 	return &Webhook{URL: address, Secret: key, Now: time.Now, Client: webhook.NewClient()}, nil
 }
@@ -118,7 +120,13 @@ func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (postOu
 	if err != nil {
 		return outcomeNoRetryNeeded, err
 	}
-	code, err := webhook.Post(ctx, w.Client, webhook.Message{URL: w.URL, Secret: w.Secret, ID: id, SentAt: w.Now(), Body: body})
+	code, err := webhook.Post(ctx, w.Client, webhook.Message{
+		URL:    w.URL,
+		Secret: w.Secret,
+		ID:     id,
+		SentAt: w.Now(),
+		Body:   body,
+	})
 	if err == nil {
 		return outcomeNoRetryNeeded, nil
 	}

@@ -32,8 +32,13 @@ func TestSignatureMatchesStandardWebhooks(t *testing.T) {
 
 func TestNewWebhookRejectsInvalidSettings(t *testing.T) {
 	for _, c := range [][2]string{
-		{"tin-nhan.example.vn", webhookSecret}, {"ftp://tin-nhan.example.vn", webhookSecret}, {"http://tin-nhan.example.vn", webhookSecret}, {"https://u:p@tin-nhan.example.vn", webhookSecret},
-		{"https://tin-nhan.example.vn", ""}, {"https://tin-nhan.example.vn", "whsec_c2hvcnQ="}, {"https://tin-nhan.example.vn", "whsec_" + strings.Repeat("A", 400)},
+		{"tin-nhan.example.vn", webhookSecret},
+		{"ftp://tin-nhan.example.vn", webhookSecret},
+		{"http://tin-nhan.example.vn", webhookSecret},
+		{"https://u:p@tin-nhan.example.vn", webhookSecret},
+		{"https://tin-nhan.example.vn", ""},
+		{"https://tin-nhan.example.vn", "whsec_c2hvcnQ="},
+		{"https://tin-nhan.example.vn", "whsec_" + strings.Repeat("A", 400)},
 	} {
 		if _, err := NewWebhook(c[0], c[1]); err == nil {
 			t.Errorf("NewWebhook accepted %q", c)
@@ -53,7 +58,8 @@ func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request)
 	body, _ := io.ReadAll(r.Body)
 	key, _ := NewWebhook("https://a.vn", webhookSecret)
 	h := r.Header
-	if h.Get("Webhook-Signature") != webhook.Sign(key.Secret, h.Get("Webhook-Id"), h.Get("Webhook-Timestamp"), body) || strings.Contains(string(body), "BÍ MẬT") {
+	if h.Get("Webhook-Signature") != webhook.Sign(key.Secret, h.Get("Webhook-Id"), h.Get("Webhook-Timestamp"), body) ||
+		strings.Contains(string(body), "BÍ MẬT") {
 		s.invalid = append(s.invalid, string(body))
 	}
 	s.webhookIDs = append(s.webhookIDs, h.Get("Webhook-Id"))
@@ -92,9 +98,16 @@ func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func(
 		}
 		return w
 	}
-	batch = MorningBatch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t1": {Description: "BÍ MẬT", Due: "2027-01-13"}}}
+	batch = MorningBatch{
+		ID:    "tasks/1",
+		At:    time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC),
+		Tasks: map[task.ID]task.Task{"t1": {Description: "BÍ MẬT", Due: "2027-01-13"}},
+	}
 	for _, person := range []task.PersonID{"an", "binh", "chi", "gone"} {
-		batch.Digests = append(batch.Digests, task.ReminderDigest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}}})
+		batch.Digests = append(batch.Digests, task.ReminderDigest{
+			To:        person,
+			Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}},
+		})
 	}
 	return newWebhook, batch
 }

@@ -38,7 +38,10 @@ func IsAllowedURL(address string) bool {
 
 // NewClient returns a client with a timeout. It follows no redirects, because data must go only to the configured URL.
 func NewClient() *http.Client {
-	return &http.Client{Timeout: requestTimeout, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	return &http.Client{
+		Timeout:       requestTimeout,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
 }
 
 // Message is one attempt to deliver a JSON body. All attempts for the same body must have the same ID.

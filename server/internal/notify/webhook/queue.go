@@ -87,7 +87,14 @@ func (s *Service) updateQueue(ctx context.Context) error {
 	defer s.mu.Unlock()
 	for _, event := range events {
 		for id, e := range s.endpointByID {
-			d := delivery{EndpointID: id, EventID: event.ID, EventAt: event.At, QueuedAt: now, State: statePending, Body: event.Body}
+			d := delivery{
+				EndpointID: id,
+				EventID:    event.ID,
+				EventAt:    event.At,
+				QueuedAt:   now,
+				State:      statePending,
+				Body:       event.Body,
+			}
 			start, subscribed := e.SubscribedAt[event.Type]
 			if start.After(now) { // the clock was ahead
 				start = since
@@ -202,7 +209,13 @@ func (s *Service) post(ctx context.Context, id, eventID string, body []byte) (st
 		return 0, attempt, false
 	}
 	attempt.At = s.timestamp()
-	status, err := Post(ctx, s.config.Client, Message{URL: e.URL, Secret: e.Secret, ID: eventID, SentAt: attempt.At, Body: body})
+	status, err := Post(ctx, s.config.Client, Message{
+		URL:    e.URL,
+		Secret: e.Secret,
+		ID:     eventID,
+		SentAt: attempt.At,
+		Body:   body,
+	})
 	if err != nil {
 		attempt.Error = err.Error()
 	}

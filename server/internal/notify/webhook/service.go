@@ -96,9 +96,16 @@ func (s *Service) Webhooks() []protocol.Webhook {
 	defer s.mu.Unlock()
 	out := []protocol.Webhook{}
 	for id, e := range s.endpointByID {
-		events := slices.DeleteFunc(protocol.WebhookEventTypes(), func(t protocol.WebhookEventType) bool { return e.SubscribedAt[t].IsZero() })
-		out = append(out, protocol.Webhook{ID: id, WebhookSettings: protocol.WebhookSettings{URL: e.URL, Events: events}, LastAttempt: e.LastAttempt,
-			Pending: len(s.deliveries(id, statePending)), Expired: len(s.deliveries(id, stateExpired))})
+		events := slices.DeleteFunc(protocol.WebhookEventTypes(), func(t protocol.WebhookEventType) bool {
+			return e.SubscribedAt[t].IsZero()
+		})
+		out = append(out, protocol.Webhook{
+			ID:              id,
+			WebhookSettings: protocol.WebhookSettings{URL: e.URL, Events: events},
+			LastAttempt:     e.LastAttempt,
+			Pending:         len(s.deliveries(id, statePending)),
+			Expired:         len(s.deliveries(id, stateExpired)),
+		})
 	}
 	slices.SortFunc(out, func(a, b protocol.Webhook) int { return cmp.Or(cmp.Compare(a.URL, b.URL), cmp.Compare(a.ID, b.ID)) })
 	return out

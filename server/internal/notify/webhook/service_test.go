@@ -85,7 +85,10 @@ func (f *fixture) start() {
 	ctx, cancel := context.WithCancel(f.t.Context())
 	var wg sync.WaitGroup
 	wg.Go(func() { f.service.Run(ctx) })
-	f.stop = func() { cancel(); wg.Wait() }
+	f.stop = func() {
+		cancel()
+		wg.Wait()
+	}
 	synctest.Wait()
 }
 
@@ -224,13 +227,26 @@ func TestSaveChecksSettings(t *testing.T) { // [I10]
 			}
 			return fmt.Sprint(err)
 		}
-		for _, url := range []string{"", "example.vn", "http://example.vn", "http://127.0.0.1.example.vn", "https://u:p@example.vn", "file:///etc/passwd", "https://:443",
-			"https://example.vn/" + strings.Repeat("a", protocol.MaxWebhookURL)} {
+		for _, url := range []string{
+			"",
+			"example.vn",
+			"http://example.vn",
+			"http://127.0.0.1.example.vn",
+			"https://u:p@example.vn",
+			"file:///etc/passwd",
+			"https://:443",
+			"https://example.vn/" + strings.Repeat("a", protocol.MaxWebhookURL),
+		} {
 			if got := refusal("x", url, protocol.EventMeetingClosed); got != "url" {
 				t.Errorf("%.40q: %s", url, got)
 			}
 		}
-		got := []string{refusal("x", "https://a"), refusal("x", "https://a", protocol.EventWebhookTest), refusal("x/y", "https://a", protocol.EventMeetingClosed), ""}
+		got := []string{
+			refusal("x", "https://a"),
+			refusal("x", "https://a", protocol.EventWebhookTest),
+			refusal("x/y", "https://a", protocol.EventMeetingClosed),
+			"",
+		}
 		for i := range protocol.MaxWebhooks {
 			got[3] = refusal(fmt.Sprint(i), "http://localhost:8080", protocol.EventMeetingClosed)
 		}

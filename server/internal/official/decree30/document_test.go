@@ -22,14 +22,34 @@ import (
 
 // sampleDocument uses every element of the format and has several pages.
 func sampleDocument() Document {
-	p := Document{Title: "Thông báo", Author: "Phòng họp", Created: time.Date(2026, 11, 24, 11, 30, 0, 0, time.UTC),
-		Head: Head{Superior: []string{"ỦY BAN NHÂN DÂN", "THÀNH PHỐ HẢI LAM"}, Issuer: []string{"VĂN PHÒNG"}, Number: "07/TB-VP", PlaceAndDate: "Hải Lam, ngày 05 tháng 02 năm 2026"},
-		Kind: "THÔNG BÁO", Subject: []string{"Kết luận phiên họp"}, Right: Signature{Lines: []string{"TL. CHỦ TỊCH", "CHÁNH VĂN PHÒNG"}, Name: "Phan Văn Định"},
-		Recipients: []string{"Như trên", "Lưu: VT"}}
-	p.Body = []Block{Heading{Text: "1. Về dự toán", Level: 1}, LabeledParagraph("Địa điểm", "Phòng họp <số 1> & \"2\""),
-		Table{Columns: []Column{{Title: "STT", Width: 1, Center: true}, {Title: "Nội dung", Width: 5}}, Rows: [][]string{{"1", "Thu tiền sử dụng đất"}}}, BlankLines(2)}
+	p := Document{
+		Title:   "Thông báo",
+		Author:  "Phòng họp",
+		Created: time.Date(2026, 11, 24, 11, 30, 0, 0, time.UTC),
+		Head: Head{
+			Superior:     []string{"ỦY BAN NHÂN DÂN", "THÀNH PHỐ HẢI LAM"},
+			Issuer:       []string{"VĂN PHÒNG"},
+			Number:       "07/TB-VP",
+			PlaceAndDate: "Hải Lam, ngày 05 tháng 02 năm 2026",
+		},
+		Kind:       "THÔNG BÁO",
+		Subject:    []string{"Kết luận phiên họp"},
+		Right:      Signature{Lines: []string{"TL. CHỦ TỊCH", "CHÁNH VĂN PHÒNG"}, Name: "Phan Văn Định"},
+		Recipients: []string{"Như trên", "Lưu: VT"},
+	}
+	p.Body = []Block{
+		Heading{Text: "1. Về dự toán", Level: 1},
+		LabeledParagraph("Địa điểm", "Phòng họp <số 1> & \"2\""),
+		Table{
+			Columns: []Column{{Title: "STT", Width: 1, Center: true}, {Title: "Nội dung", Width: 5}},
+			Rows:    [][]string{{"1", "Thu tiền sử dụng đất"}},
+		},
+		BlankLines(2),
+	}
 	for range 16 {
-		p.Body = append(p.Body, Paragraph("Các cơ quan, đơn vị tập trung hoàn thành các chỉ tiêu của năm, báo cáo Ủy ban nhân dân thành phố trước ngày 15 hằng tháng."))
+		p.Body = append(p.Body, Paragraph(
+			"Các cơ quan, đơn vị tập trung hoàn thành các chỉ tiêu của năm, báo cáo Ủy ban nhân dân thành phố trước ngày 15 hằng tháng.",
+		))
 	}
 	p.Body = append(p.Body, Paragraph("Hết./."))
 	return p
@@ -130,10 +150,18 @@ func TestFormatFollowsDecree30(t *testing.T) {
 		least, most  float64
 		bold, italic bool
 	}{
-		{officialCountryName, 12, 13, true, false}, {motto, 13, 14, true, false}, {"THÀNH PHỐ HẢI LAM", 12, 13, false, false}, {"VĂN PHÒNG", 12, 13, true, false},
-		{"Số: 07/TB-VP", 13, 13, false, false}, {"Hải Lam, ngày 05 tháng 02 năm 2026", 13, 14, false, true}, {"THÔNG BÁO", 13, 14, true, false},
-		{"Kết luận phiên họp", 13, 14, true, false}, {"CHÁNH VĂN PHÒNG", 13, 14, true, false}, {"Phan Văn Định", 13, 14, true, false},
-		{"Nơi nhận:", 12, 12, true, true}, {"- Lưu: VT.", 11, 11, false, false},
+		{officialCountryName, 12, 13, true, false},
+		{motto, 13, 14, true, false},
+		{"THÀNH PHỐ HẢI LAM", 12, 13, false, false},
+		{"VĂN PHÒNG", 12, 13, true, false},
+		{"Số: 07/TB-VP", 13, 13, false, false},
+		{"Hải Lam, ngày 05 tháng 02 năm 2026", 13, 14, false, true},
+		{"THÔNG BÁO", 13, 14, true, false},
+		{"Kết luận phiên họp", 13, 14, true, false},
+		{"CHÁNH VĂN PHÒNG", 13, 14, true, false},
+		{"Phan Văn Định", 13, 14, true, false},
+		{"Nơi nhận:", 12, 12, true, true},
+		{"- Lưu: VT.", 11, 11, false, false},
 	} {
 		end := strings.Index(text, ">"+c.words+"</w:t>")
 		if end < 0 {

@@ -23,19 +23,38 @@ func (p Document) DOCX(w io.Writer) error {
 	for _, part := range []struct{ name, text string }{
 		{"[Content_Types].xml", xmlDeclaration + `<Types xmlns="` + packageNS + `/content-types">` +
 			`<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/>` +
-			contentTypeOverrideXML("document", "document.main") + contentTypeOverrideXML("styles", "styles") + contentTypeOverrideXML("settings", "settings") +
+			contentTypeOverrideXML("document", "document.main") + contentTypeOverrideXML("styles", "styles") +
+			contentTypeOverrideXML("settings", "settings") +
 			contentTypeOverrideXML("header1", "header") + contentTypeOverrideXML("header2", "header") +
 			`<Override PartName="/docProps/core.xml" ContentType="application/vnd.openxmlformats-package.core-properties+xml"/></Types>`},
-		{"_rels/.rels", relationshipsXML(relationship{officeRelsNS + "/officeDocument", "word/document.xml"}, relationship{packageNS + "/relationships/metadata/core-properties", "docProps/core.xml"})},
+		{
+			"_rels/.rels",
+			relationshipsXML(relationship{officeRelsNS + "/officeDocument", "word/document.xml"}, relationship{
+				packageNS + "/relationships/metadata/core-properties",
+				"docProps/core.xml",
+			}),
+		},
 		{"docProps/core.xml", p.corePropertiesXML()},
-		{"word/_rels/document.xml.rels", relationshipsXML(relationship{officeRelsNS + "/styles", "styles.xml"}, relationship{officeRelsNS + "/settings", "settings.xml"},
-			relationship{officeRelsNS + "/header", "header1.xml"}, relationship{officeRelsNS + "/header", "header2.xml"})},
+		{
+			"word/_rels/document.xml.rels",
+			relationshipsXML(relationship{officeRelsNS + "/styles", "styles.xml"}, relationship{officeRelsNS + "/settings", "settings.xml"},
+				relationship{officeRelsNS + "/header", "header1.xml"}, relationship{officeRelsNS + "/header", "header2.xml"}),
+		},
 		{"word/styles.xml", p.stylesXML()},
-		{"word/settings.xml", xmlDeclaration + `<w:settings ` + wordNamespaces + `><w:zoom w:percent="100"/><w:defaultTabStop w:val="720"/>` +
-			`<w:characterSpacingControl w:val="doNotCompress"/><w:compat><w:doNotExpandShiftReturn/>` +
-			`<w:compatSetting w:name="compatibilityMode" w:uri="http://schemas.microsoft.com/office/word" w:val="15"/></w:compat><w:themeFontLang w:val="vi-VN"/></w:settings>`},
-		{"word/header1.xml", headerXML(paragraphFormat{align: "center"}, `<w:r><w:fldChar w:fldCharType="begin"/></w:r><w:r><w:instrText xml:space="preserve"> PAGE </w:instrText></w:r>`+
-			`<w:r><w:fldChar w:fldCharType="separate"/></w:r><w:r><w:t>2</w:t></w:r><w:r><w:fldChar w:fldCharType="end"/></w:r>`)},
+		{
+			"word/settings.xml",
+			xmlDeclaration + `<w:settings ` + wordNamespaces + `><w:zoom w:percent="100"/><w:defaultTabStop w:val="720"/>` +
+				`<w:characterSpacingControl w:val="doNotCompress"/><w:compat><w:doNotExpandShiftReturn/>` +
+				`<w:compatSetting w:name="compatibilityMode" w:uri="http://schemas.microsoft.com/office/word" w:val="15"/></w:compat><w:themeFontLang w:val="vi-VN"/></w:settings>`,
+		},
+		{
+			"word/header1.xml",
+			headerXML(
+				paragraphFormat{align: "center"},
+				`<w:r><w:fldChar w:fldCharType="begin"/></w:r><w:r><w:instrText xml:space="preserve"> PAGE </w:instrText></w:r>`+
+					`<w:r><w:fldChar w:fldCharType="separate"/></w:r><w:r><w:t>2</w:t></w:r><w:r><w:fldChar w:fldCharType="end"/></w:r>`,
+			),
+		},
 		{"word/header2.xml", headerXML(paragraphFormat{}, "")},
 		{"word/document.xml", p.documentXML()},
 	} {
@@ -70,9 +89,11 @@ func relationshipsXML(list ...relationship) string {
 
 func (p Document) corePropertiesXML() string {
 	made := p.Created.UTC().Format(time.RFC3339)
-	return xmlDeclaration + `<cp:coreProperties xmlns:cp="` + packageNS + `/metadata/core-properties" xmlns:dc="http://purl.org/dc/elements/1.1/" ` +
+	return xmlDeclaration + `<cp:coreProperties xmlns:cp="` + packageNS +
+		`/metadata/core-properties" xmlns:dc="http://purl.org/dc/elements/1.1/" ` +
 		`xmlns:dcterms="http://purl.org/dc/terms/" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">` +
-		`<dc:title>` + escapeXML(p.Title) + `</dc:title><dc:subject>` + escapeXML(strings.Join(p.Subject, " ")) + `</dc:subject><dc:creator>` + escapeXML(p.Author) + `</dc:creator>` +
+		`<dc:title>` + escapeXML(p.Title) + `</dc:title><dc:subject>` + escapeXML(strings.Join(p.Subject, " ")) +
+		`</dc:subject><dc:creator>` + escapeXML(p.Author) + `</dc:creator>` +
 		`<dc:language>vi-VN</dc:language><dcterms:created xsi:type="dcterms:W3CDTF">` + made + `</dcterms:created><dcterms:modified xsi:type="dcterms:W3CDTF">` + made + `</dcterms:modified></cp:coreProperties>`
 }
 
@@ -85,13 +106,16 @@ func (p Document) stylesXML() string {
 	style := func(id, name, paragraph, run string) string {
 		return `<w:style w:type="paragraph" w:styleId="` + id + `"><w:name w:val="` + name + `"/><w:basedOn w:val="Normal"/><w:qFormat/><w:pPr>` + paragraph + `</w:pPr><w:rPr>` + run + `</w:rPr></w:style>`
 	}
-	body := fmt.Sprintf(`<w:spacing w:after="%d" w:line="%d" w:lineRule="auto"/><w:ind w:firstLine="%d"/><w:jc w:val="both"/>`, spaceAfterParagraphTwips, lineSpacing, millimetresToTwips(12.7))
+	body := fmt.Sprintf(`<w:spacing w:after="%d" w:line="%d" w:lineRule="auto"/><w:ind w:firstLine="%d"/><w:jc w:val="both"/>`,
+		spaceAfterParagraphTwips, lineSpacing, millimetresToTwips(12.7))
 	heading := func(id, name string, level int) string {
 		return style(id, name, `<w:keepNext/>`+body+fmt.Sprintf(`<w:outlineLvl w:val="%d"/>`, level), `<w:b/><w:bCs/>`)
 	}
-	return xmlDeclaration + `<w:styles ` + wordNamespaces + `><w:docDefaults><w:rPrDefault><w:rPr>` + fontsXML + fontSizeXML(p.fontSize()) + `<w:lang w:val="vi-VN" w:eastAsia="vi-VN" w:bidi="ar-SA"/></w:rPr></w:rPrDefault>` +
+	return xmlDeclaration + `<w:styles ` + wordNamespaces + `><w:docDefaults><w:rPrDefault><w:rPr>` + fontsXML +
+		fontSizeXML(p.fontSize()) + `<w:lang w:val="vi-VN" w:eastAsia="vi-VN" w:bidi="ar-SA"/></w:rPr></w:rPrDefault>` +
 		`<w:pPrDefault><w:pPr><w:spacing w:after="0" w:line="240" w:lineRule="auto"/></w:pPr></w:pPrDefault></w:docDefaults>` +
-		`<w:style w:type="paragraph" w:default="1" w:styleId="Normal"><w:name w:val="Normal"/><w:qFormat/><w:rPr>` + fontsXML + `</w:rPr></w:style>` +
+		`<w:style w:type="paragraph" w:default="1" w:styleId="Normal"><w:name w:val="Normal"/><w:qFormat/><w:rPr>` +
+		fontsXML + `</w:rPr></w:style>` +
 		style("BodyText", "Body Text", body, "") + heading("Heading1", "heading 1", 0) + heading("Heading2", "heading 2", 1) +
 		`<w:style w:type="table" w:default="1" w:styleId="TableNormal"><w:name w:val="Normal Table"/><w:uiPriority w:val="99"/><w:semiHidden/><w:unhideWhenUsed/>` +
 		`<w:tblPr><w:tblInd w:w="0" w:type="dxa"/><w:tblCellMar><w:top w:w="0" w:type="dxa"/><w:left w:w="0" w:type="dxa"/><w:bottom w:w="0" w:type="dxa"/><w:right w:w="0" w:type="dxa"/></w:tblCellMar></w:tblPr></w:style></w:styles>`
@@ -118,9 +142,17 @@ func (p Document) documentXML() string {
 		p.writeBlock(&b, block, i == len(body)-1 && !p.isUnsigned())
 	}
 	p.writeSignatures(&b)
-	fmt.Fprintf(&b, `<w:sectPr><w:headerReference w:type="default" r:id="rId3"/><w:headerReference w:type="first" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/>`+
-		`<w:pgMar w:top="%d" w:right="%d" w:bottom="%d" w:left="%d" w:header="%d" w:footer="%d" w:gutter="0"/><w:titlePg/></w:sectPr></w:body></w:document>`,
-		millimetresToTwips(marginTop), millimetresToTwips(marginRight), millimetresToTwips(marginBottom), millimetresToTwips(marginLeft), millimetresToTwips(10), millimetresToTwips(10))
+	fmt.Fprintf(
+		&b,
+		`<w:sectPr><w:headerReference w:type="default" r:id="rId3"/><w:headerReference w:type="first" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/>`+
+			`<w:pgMar w:top="%d" w:right="%d" w:bottom="%d" w:left="%d" w:header="%d" w:footer="%d" w:gutter="0"/><w:titlePg/></w:sectPr></w:body></w:document>`,
+		millimetresToTwips(marginTop),
+		millimetresToTwips(marginRight),
+		millimetresToTwips(marginBottom),
+		millimetresToTwips(marginLeft),
+		millimetresToTwips(10),
+		millimetresToTwips(10),
+	)
 	return b.String()
 }
 

@@ -84,8 +84,12 @@ func escapeXML(text string) string {
 // Length and width are in millimetres.
 func horizontalLineXML(width, length float64) string {
 	side := millimetresToTwips((width - length) / 2)
-	return fmt.Sprintf(`<w:p><w:pPr><w:keepNext/><w:pBdr><w:top w:val="single" w:sz="6" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:before="60" w:after="60" w:line="100" w:lineRule="exact"/>`+
-		`<w:ind w:left="%d" w:right="%d"/><w:rPr><w:sz w:val="8"/></w:rPr></w:pPr></w:p>`, side, side)
+	return fmt.Sprintf(
+		`<w:p><w:pPr><w:keepNext/><w:pBdr><w:top w:val="single" w:sz="6" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:before="60" w:after="60" w:line="100" w:lineRule="exact"/>`+
+			`<w:ind w:left="%d" w:right="%d"/><w:rPr><w:sz w:val="8"/></w:rPr></w:pPr></w:p>`,
+		side,
+		side,
+	)
 }
 
 // beginLayoutTable starts a borderless table with column widths in millimetres.
@@ -121,8 +125,14 @@ func (p Document) writeHead(b *strings.Builder) {
 		left.WriteString(paragraphFormat{align: "center", fontSize: countryNameFontSize}.render(Run{Text: line, Bold: true}))
 	}
 	left.WriteString(horizontalLineXML(widths[0], widths[0]*0.32))
-	writeLayoutRow(b, widths, left.String(), paragraphFormat{align: "center", fontSize: countryNameFontSize}.render(Run{Text: officialCountryName, Bold: true})+
-		paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: motto, Bold: true})+horizontalLineXML(widths[1], mottoWidth))
+	writeLayoutRow(
+		b,
+		widths,
+		left.String(),
+		paragraphFormat{align: "center", fontSize: countryNameFontSize}.render(Run{Text: officialCountryName, Bold: true})+
+			paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: motto, Bold: true})+
+			horizontalLineXML(widths[1], mottoWidth),
+	)
 	if p.Head.Number != "" || p.Head.PlaceAndDate != "" {
 		number := paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: "Số: " + p.Head.Number})
 		if p.Head.Number == "" {
@@ -134,7 +144,12 @@ func (p Document) writeHead(b *strings.Builder) {
 		if p.Head.Draft {
 			number += paragraphFormat{align: "center", fontSize: 12, before: 60, boxed: true}.render(Run{Text: "DỰ THẢO", Bold: true})
 		}
-		writeLayoutRow(b, widths, number, paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: p.Head.PlaceAndDate, Italic: true}))
+		writeLayoutRow(
+			b,
+			widths,
+			number,
+			paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: p.Head.PlaceAndDate, Italic: true}),
+		)
 	}
 	b.WriteString(`</w:tbl>`)
 }
@@ -153,7 +168,12 @@ func (p Document) writeBlock(b *strings.Builder, block Block, beforeSignatures b
 		b.WriteString(paragraphFormat{style: fmt.Sprintf("Heading%d", x.Level)}.render(Run{Text: x.Text}))
 	case BlankLines:
 		for range int(x) {
-			fmt.Fprintf(b, `<w:p><w:pPr>%s<w:pBdr><w:bottom w:val="dotted" w:sz="4" w:space="1" w:color="auto"/><w:between w:val="dotted" w:sz="4" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:line="%d" w:lineRule="auto"/></w:pPr></w:p>`, keepNextXML(beforeSignatures), lineSpacing)
+			fmt.Fprintf(
+				b,
+				`<w:p><w:pPr>%s<w:pBdr><w:bottom w:val="dotted" w:sz="4" w:space="1" w:color="auto"/><w:between w:val="dotted" w:sz="4" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:line="%d" w:lineRule="auto"/></w:pPr></w:p>`,
+				keepNextXML(beforeSignatures),
+				lineSpacing,
+			)
 		}
 		b.WriteString(`<w:p><w:pPr>` + keepNextXML(beforeSignatures) + `<w:spacing w:line="120" w:lineRule="exact"/></w:pPr></w:p>`)
 	case Table:
@@ -174,7 +194,8 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 		total += c.Width
 	}
 	widths := make([]float64, len(t.Columns))
-	b.WriteString(`<w:tbl><w:tblPr><w:tblW w:w="5000" w:type="pct"/><w:tblBorders>`) // the full width, also in a template with other margins
+	// the full width, also in a template with other margins
+	b.WriteString(`<w:tbl><w:tblPr><w:tblW w:w="5000" w:type="pct"/><w:tblBorders>`)
 	for _, side := range []string{"top", "left", "bottom", "right", "insideH", "insideV"} {
 		b.WriteString(`<w:` + side + ` w:val="single" w:sz="4" w:space="0" w:color="auto"/>`)
 	}
@@ -208,8 +229,12 @@ func (t Table) row(b *strings.Builder, widths []float64, cells []string, head, k
 		if head || t.Columns[i].Center {
 			align = "center"
 		}
-		fmt.Fprintf(b, `<w:tc><w:tcPr><w:tcW w:w="%d" w:type="pct"/><w:vAlign w:val="center"/></w:tcPr>%s</w:tc>`, int(widths[i]/textWidth*5000),
-			paragraphFormat{align: align, fontSize: tableFontSize, keepWithNext: keepWithNext}.render(Run{Text: c, Bold: head}))
+		fmt.Fprintf(
+			b,
+			`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="pct"/><w:vAlign w:val="center"/></w:tcPr>%s</w:tc>`,
+			int(widths[i]/textWidth*5000),
+			paragraphFormat{align: align, fontSize: tableFontSize, keepWithNext: keepWithNext}.render(Run{Text: c, Bold: head}),
+		)
 	}
 	b.WriteString(`</w:tr>`)
 }
@@ -239,9 +264,16 @@ func (p Document) writeSignatures(b *strings.Builder) {
 func (s Signature) toXML() string {
 	var b strings.Builder
 	for _, line := range s.Lines {
-		b.WriteString(paragraphFormat{align: "center", fontSize: letterheadFontSize, keepWithNext: true}.render(Run{Text: line, Bold: true}))
+		b.WriteString(
+			paragraphFormat{align: "center", fontSize: letterheadFontSize, keepWithNext: true}.render(Run{Text: line, Bold: true}),
+		)
 	}
-	return b.String() + paragraphFormat{align: "center", fontSize: letterheadFontSize + 0.5, before: signatureSpaceTwips, keepWithNext: true}.render(Run{Text: s.Name, Bold: true})
+	return b.String() + paragraphFormat{
+		align:        "center",
+		fontSize:     letterheadFontSize + 0.5,
+		before:       signatureSpaceTwips,
+		keepWithNext: true,
+	}.render(Run{Text: s.Name, Bold: true})
 }
 
 func (p Document) recipientsXML() string {

@@ -89,10 +89,15 @@ func findFieldsInGraphics(template []byte, found func(field string)) error {
 // SampleTemplate returns a template in the standard layout for a kind of document (see protocol.TemplateKinds). When it
 // is filled in, it contains the complete document.
 func SampleTemplate(kind string) Document {
-	out := Document{Head: Head{Issuer: []string{"{{cơ quan}}"}, Number: "{{số}}", PlaceAndDate: "{{địa danh, ngày}}"},
-		Kind: "{{loại văn bản}}", Subject: []string{"{{trích yếu}}"}, Body: []Block{Paragraph("{{toàn văn}}")},
-		Right: Signature{Lines: []string{"{{quyền hạn, chức vụ}}"}, Name: "{{người ký}}"}, Recipients: []string{"{{nơi nhận}}"},
-		Created: time.Unix(0, 0)}
+	out := Document{
+		Head:       Head{Issuer: []string{"{{cơ quan}}"}, Number: "{{số}}", PlaceAndDate: "{{địa danh, ngày}}"},
+		Kind:       "{{loại văn bản}}",
+		Subject:    []string{"{{trích yếu}}"},
+		Body:       []Block{Paragraph("{{toàn văn}}")},
+		Right:      Signature{Lines: []string{"{{quyền hạn, chức vụ}}"}, Name: "{{người ký}}"},
+		Recipients: []string{"{{nơi nhận}}"},
+		Created:    time.Unix(0, 0),
+	}
 	switch kind {
 	case protocol.DraftAttendance:
 		out.Head.Number = ""

@@ -16,10 +16,14 @@ import (
 )
 
 func sampleMinutes() Document {
-	return Document{Head: Head{Issuer: []string{"ỦY BAN NHÂN DÂN", "XÃ TÂN MINH"}, Number: "07/BB"}, Recipients: []string{"Như trên", "Lưu: VT"}, Body: []Block{
-		Heading{"I. THÀNH PHẦN THAM DỰ", 1}, Paragraph("- Ông An;"), Paragraph("- Bà Bình."),
-		Heading{"II. NỘI DUNG", 1}, Heading{"Nội dung 1", 2}, Paragraph("Đã họp."),
-	}}
+	return Document{
+		Head:       Head{Issuer: []string{"ỦY BAN NHÂN DÂN", "XÃ TÂN MINH"}, Number: "07/BB"},
+		Recipients: []string{"Như trên", "Lưu: VT"},
+		Body: []Block{
+			Heading{"I. THÀNH PHẦN THAM DỰ", 1}, Paragraph("- Ông An;"), Paragraph("- Bà Bình."),
+			Heading{"II. NỘI DUNG", 1}, Heading{"Nội dung 1", 2}, Paragraph("Đã họp."),
+		},
+	}
 }
 
 func fillBody(t *testing.T, p Document, body string) []byte {
@@ -53,13 +57,24 @@ func TestFillKeepsLines(t *testing.T) {
 }
 
 func TestFillKeepsHeadingsBoldAndMarkupValid(t *testing.T) {
-	got := readXMLPart(t, fillBody(t, sampleMinutes(), `<w:p><w:pPr><w:pStyle w:val="A"/><w:pageBreakBefore/></w:pPr><w:bookmarkStart w:id="0"/>`+
-		`<w:r><w:rPr><w:rFonts w:ascii="X"/><w:sz w:val="26"/></w:rPr><w:t>{{nội dung}}</w:t></w:r><w:bookmarkEnd w:id="0"/></w:p>`+
-		`<w:p><w:hyperlink>`+runXML("{{nơi nhận}}")+`</w:hyperlink></w:p>`+
-		`<w:p><w:pPr><w:sectPr/></w:pPr>`+runXML("{{nơi nhận}}")+`</w:p>`+
-		`<w:p>`+runXML("{{")+`<w:r><w:txbxContent><w:p>`+runXML("{{số}}")+`</w:p></w:txbxContent></w:r>`+runXML("số}}")+`</w:p>`), "word/document.xml")
+	got := readXMLPart(
+		t,
+		fillBody(t, sampleMinutes(), `<w:p><w:pPr><w:pStyle w:val="A"/><w:pageBreakBefore/></w:pPr><w:bookmarkStart w:id="0"/>`+
+			`<w:r><w:rPr><w:rFonts w:ascii="X"/><w:sz w:val="26"/></w:rPr><w:t>{{nội dung}}</w:t></w:r><w:bookmarkEnd w:id="0"/></w:p>`+
+			`<w:p><w:hyperlink>`+runXML("{{nơi nhận}}")+`</w:hyperlink></w:p>`+
+			`<w:p><w:pPr><w:sectPr/></w:pPr>`+runXML("{{nơi nhận}}")+`</w:p>`+
+			`<w:p>`+runXML("{{")+`<w:r><w:txbxContent><w:p>`+runXML("{{số}}")+`</w:p></w:txbxContent></w:r>`+runXML("số}}")+`</w:p>`),
+		"word/document.xml",
+	)
 	for want, count := range map[string]int{
-		`<w:bookmarkStart`: 1, `<w:bookmarkEnd`: 1, `<w:sectPr`: 1, `<w:pageBreakBefore`: 1, `<w:br/>`: 2, "07/BB": 2, "{": 0, `<w:pStyle w:val="A"/><w:keepNext/>`: 1,
+		`<w:bookmarkStart`:                   1,
+		`<w:bookmarkEnd`:                     1,
+		`<w:sectPr`:                          1,
+		`<w:pageBreakBefore`:                 1,
+		`<w:br/>`:                            2,
+		"07/BB":                              2,
+		"{":                                  0,
+		`<w:pStyle w:val="A"/><w:keepNext/>`: 1,
 		`<w:rFonts w:ascii="X"/><w:b/><w:bCs/><w:sz w:val="26"/></w:rPr><w:t xml:space="preserve">Nội dung 1<`: 1,
 		`<w:rFonts w:ascii="X"/><w:sz w:val="26"/></w:rPr><w:t xml:space="preserve">Đã họp.<`:                  1,
 	} {
@@ -144,7 +159,10 @@ func TestFieldNamesMatchSpec(t *testing.T) { // [H32]
 }
 
 func TestUnknownFieldsDependOnKindAndPlace(t *testing.T) {
-	template := customTemplate(t, `<w:p>`+runXML("{{số}} {{chủ tọa}}")+`<w:r><v:textpath style="" string="Số {{Số}}"/><a:t>{{người ký}}</a:t></w:r></w:p>`)
+	template := customTemplate(
+		t,
+		`<w:p>`+runXML("{{số}} {{chủ tọa}}")+`<w:r><v:textpath style="" string="Số {{Số}}"/><a:t>{{người ký}}</a:t></w:r></w:p>`,
+	)
 	unknown, err := UnknownFields(template, protocol.TemplateFields(protocol.DraftNotice))
 	if want := []string{"{{chủ tọa}}", "{{Số}}", "{{người ký}}"}; err != nil || !slices.Equal(unknown, want) {
 		t.Errorf("UnknownFields = %q, %v, want %q", unknown, err, want)

@@ -13,7 +13,10 @@ func customTemplate(t *testing.T, body string) []byte {
 	t.Helper()
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
-	for name, text := range map[string]string{"word/document.xml": `<w:document ` + wordNamespaces + `><w:body>` + body + `</w:body></w:document>`, "word/media/image1.png": "PNG"} {
+	for name, text := range map[string]string{
+		"word/document.xml":     `<w:document ` + wordNamespaces + `><w:body>` + body + `</w:body></w:document>`,
+		"word/media/image1.png": "PNG",
+	} {
 		f, err := z.Create(name)
 		if err == nil {
 			_, err = f.Write([]byte(text))
@@ -33,11 +36,20 @@ func customTemplate(t *testing.T, body string) []byte {
 func TestFill(t *testing.T) {
 	fields := sampleDocument().Fields()
 	for name, c := range map[string]struct{ body, want string }{
-		"in one run":      {`<w:p><w:r><w:t>Số: {{SỐ}}.</w:t></w:r></w:p>`, `<w:p><w:r><w:t xml:space="preserve">Số: 07/TB-VP.</w:t></w:r></w:p>`},
-		"cut into runs":   {`<w:p><w:r><w:t>Số {</w:t></w:r><w:proofErr/><w:r><w:rPr><w:b/></w:rPr><w:t>{ s</w:t></w:r><w:r><w:t>ố }} x</w:t></w:r></w:p>`, `Số 07/TB-VP</w:t></w:r><w:proofErr/><w:r><w:rPr><w:b/></w:rPr><w:t xml:space="preserve"></w:t></w:r><w:r><w:t xml:space="preserve"> x</w:t>`},
-		"escaped":         {`<w:p><w:r><w:t>{{Địa điểm}}</w:t></w:r></w:p>`, `Phòng họp &lt;số 1&gt; &amp; `},
-		"unknown":         {`<w:p><w:r><w:t>{{số}} {{x &amp; y}}</w:t></w:r></w:p>`, `07/TB-VP …………<`},
-		"several at once": {`<w:p w14:paraId="1"><w:pPr><w:jc/></w:pPr><w:r><w:t>{{nơi nhận}}</w:t></w:r></w:p>`, `<w:p w14:paraId="1"><w:pPr><w:jc/></w:pPr><w:r><w:t xml:space="preserve">- Như trên;</w:t></w:r></w:p><w:p><w:pPr><w:jc/></w:pPr><w:r><w:t xml:space="preserve">- Lưu: VT.</w:t></w:r></w:p>`},
+		"in one run": {
+			`<w:p><w:r><w:t>Số: {{SỐ}}.</w:t></w:r></w:p>`,
+			`<w:p><w:r><w:t xml:space="preserve">Số: 07/TB-VP.</w:t></w:r></w:p>`,
+		},
+		"cut into runs": {
+			`<w:p><w:r><w:t>Số {</w:t></w:r><w:proofErr/><w:r><w:rPr><w:b/></w:rPr><w:t>{ s</w:t></w:r><w:r><w:t>ố }} x</w:t></w:r></w:p>`,
+			`Số 07/TB-VP</w:t></w:r><w:proofErr/><w:r><w:rPr><w:b/></w:rPr><w:t xml:space="preserve"></w:t></w:r><w:r><w:t xml:space="preserve"> x</w:t>`,
+		},
+		"escaped": {`<w:p><w:r><w:t>{{Địa điểm}}</w:t></w:r></w:p>`, `Phòng họp &lt;số 1&gt; &amp; `},
+		"unknown": {`<w:p><w:r><w:t>{{số}} {{x &amp; y}}</w:t></w:r></w:p>`, `07/TB-VP …………<`},
+		"several at once": {
+			`<w:p w14:paraId="1"><w:pPr><w:jc/></w:pPr><w:r><w:t>{{nơi nhận}}</w:t></w:r></w:p>`,
+			`<w:p w14:paraId="1"><w:pPr><w:jc/></w:pPr><w:r><w:t xml:space="preserve">- Như trên;</w:t></w:r></w:p><w:p><w:pPr><w:jc/></w:pPr><w:r><w:t xml:space="preserve">- Lưu: VT.</w:t></w:r></w:p>`,
+		},
 	} {
 		var out bytes.Buffer
 		if err := Fill(&out, customTemplate(t, c.body), fields); err != nil {
@@ -57,8 +69,12 @@ func TestFill(t *testing.T) {
 func TestFillRejectsInvalidTemplates(t *testing.T) {
 	fields := sampleDocument().Fields()
 	fields["toan van"] = []Line{plainLine(strings.Repeat("x", maxFilledPartBytes/2))}
-	for name, file := range map[string][]byte{"no archive": []byte("x"), "no field": customTemplate(t, `<w:p><w:r><w:t>Số</w:t></w:r></w:p>`), "a field that nobody knows": customTemplate(t, `<w:p><w:r><w:t>{{x}}</w:t></w:r></w:p>`),
-		"far too much": customTemplate(t, strings.Repeat(`<w:p><w:r><w:t>{{toàn văn}}</w:t></w:r></w:p>`, 3))} {
+	for name, file := range map[string][]byte{
+		"no archive":                []byte("x"),
+		"no field":                  customTemplate(t, `<w:p><w:r><w:t>Số</w:t></w:r></w:p>`),
+		"a field that nobody knows": customTemplate(t, `<w:p><w:r><w:t>{{x}}</w:t></w:r></w:p>`),
+		"far too much":              customTemplate(t, strings.Repeat(`<w:p><w:r><w:t>{{toàn văn}}</w:t></w:r></w:p>`, 3)),
+	} {
 		if err := Fill(&bytes.Buffer{}, file, fields); !errors.Is(err, ErrTemplate) {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -23,8 +23,10 @@ var (
 	fontsPattern                    = regexp.MustCompile(`<w:rFonts\b[^>]*/>`)
 	// alignmentPattern matches w:ind, w:jc and the properties that the schema places between them.
 	alignmentPattern                = regexp.MustCompile(`<w:(ind|contextualSpacing|mirrorIndents|suppressOverlap|jc)\b[^>]*/>`)
-	propertiesAfterAlignmentPattern = regexp.MustCompile(`<w:(textDirection|textAlignment|textboxTightWrap|outlineLvl|divId|cnfStyle|rPr|pPrChange)\b|</w:pPr>`)
-	pageBreakPattern                = regexp.MustCompile(`<w:pageBreakBefore\b[^>]*/>`)
+	propertiesAfterAlignmentPattern = regexp.MustCompile(
+		`<w:(textDirection|textAlignment|textboxTightWrap|outlineLvl|divId|cnfStyle|rPr|pPrChange)\b|</w:pPr>`,
+	)
+	pageBreakPattern = regexp.MustCompile(`<w:pageBreakBefore\b[^>]*/>`)
 )
 
 const (
@@ -243,7 +245,8 @@ func (f *templateFiller) writeLines(out *strings.Builder, lines []Line, t templa
 		for _, r := range line.Runs {
 			xml := escapeXML(r.Text)
 			if r.Bold || r.Italic {
-				xml = `</w:t></w:r><w:r>` + withEmphasis(runProperties, r) + textOpeningTag + xml + `</w:t></w:r><w:r>` + runProperties + textOpeningTag
+				xml = `</w:t></w:r><w:r>` + withEmphasis(runProperties, r) + textOpeningTag + xml + `</w:t></w:r><w:r>` +
+					runProperties + textOpeningTag
 			}
 			f.write(out, xml)
 		}

@@ -96,7 +96,10 @@ func TestPDFLabelNeverEndsPage(t *testing.T) {
 func TestDOCXKeepsLabelsAndSignaturesWithText(t *testing.T) {
 	paragraph := regexp.MustCompile(`<w:p>.*?</w:p>`)
 	for name, ending := range sampleBlocksBeforeSignatures {
-		all := paragraph.FindAllString(readXMLPart(t, docx(t, documentWithBlocksAfterLines(1, Paragraph("Như sau:"), ending, BlankLines(1))), "word/document.xml"), -1)
+		all := paragraph.FindAllString(
+			readXMLPart(t, docx(t, documentWithBlocksAfterLines(1, Paragraph("Như sau:"), ending, BlankLines(1))), "word/document.xml"),
+			-1,
+		)
 		at := slices.IndexFunc(all, func(p string) bool { return strings.Contains(p, "Như sau:") })
 		if !strings.Contains(all[at], "<w:keepNext/>") {
 			t.Errorf("%s: the label may end a page", name)

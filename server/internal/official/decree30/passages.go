@@ -163,9 +163,17 @@ func (p *Document) textFieldsOutsideBody() (before, after []textFieldRef) {
 	}
 	before = append(before, textFieldRef{id: "about", kind: KindTitle, lines: &p.Subject})
 	if len(p.Left.Lines) > 0 {
-		after = append(after, textFieldRef{id: "left", kind: KindSignature, lines: &p.Left.Lines}, textFieldRef{id: "left name", kind: KindSignature, line: &p.Left.Name})
+		after = append(after, textFieldRef{id: "left", kind: KindSignature, lines: &p.Left.Lines}, textFieldRef{
+			id:   "left name",
+			kind: KindSignature,
+			line: &p.Left.Name,
+		})
 	}
-	after = append(after, textFieldRef{id: "right", kind: KindSignature, lines: &p.Right.Lines}, textFieldRef{id: "right name", kind: KindSignature, line: &p.Right.Name})
+	after = append(after, textFieldRef{id: "right", kind: KindSignature, lines: &p.Right.Lines}, textFieldRef{
+		id:   "right name",
+		kind: KindSignature,
+		line: &p.Right.Name,
+	})
 	if len(p.Recipients) > 0 {
 		after = append(after, textFieldRef{id: "recipients", kind: KindRecipients, lines: &p.Recipients})
 	}

@@ -28,8 +28,18 @@ func passageText(p Document, id string) string {
 // The IDs of the editable passages inside a Part do not change when the content before that Part changes.
 func TestPassageIDsAreStable(t *testing.T) {
 	vote := BlockGroup{ID: "vote v", Blocks: []Block{Paragraph("Biểu quyết"), Paragraph("Kết quả")}}
-	p := Document{Kind: "BIÊN BẢN", Body: []Block{LabeledParagraph("Địa điểm", "Phòng số 1."), BlockGroup{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, vote}}, BlankLines(2)}}
-	want := []string{"issuer", "kind", "about", "dia diem.0", "item a/subheading.0", "item a/vote v/text.0", "item a/vote v/text.1", "blank.0", "right", "right name"}
+	p := Document{
+		Kind: "BIÊN BẢN",
+		Body: []Block{
+			LabeledParagraph("Địa điểm", "Phòng số 1."),
+			BlockGroup{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, vote}},
+			BlankLines(2),
+		},
+	}
+	want := []string{
+		"issuer", "kind", "about", "dia diem.0", "item a/subheading.0", "item a/vote v/text.0", "item a/vote v/text.1",
+		"blank.0", "right", "right name",
+	}
 	if got := passageIDs(p); !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}
@@ -53,12 +63,26 @@ func TestWithEdits(t *testing.T) {
 		t.Errorf("without changes it is another paper: %q", got)
 	}
 	now := p.WithEdits(map[string]string{
-		"number": "08/TB-VP", "right name": "Đỗ Thị Lan", "recipients": "Như trên\nCác phường", "dia diem.0": "Địa điểm: Phòng số 2", "text.0": "Thay bằng\nhai đoạn", "text.1": "",
-		"blank.1": "Kết luận", "text.2+": "Thêm vào", "nowhere": "Không có",
+		"number":     "08/TB-VP",
+		"right name": "Đỗ Thị Lan",
+		"recipients": "Như trên\nCác phường",
+		"dia diem.0": "Địa điểm: Phòng số 2",
+		"text.0":     "Thay bằng\nhai đoạn",
+		"text.1":     "",
+		"blank.1":    "Kết luận",
+		"text.2+":    "Thêm vào",
+		"nowhere":    "Không có",
 	})
 	// The signer and the recipients are recorded data, and ignore edits.
-	for id, want := range map[string]string{"number": "08/TB-VP", "right name": "Phan Văn Định", "recipients": "Như trên\nLưu: VT", "dia diem.0": "Địa điểm: Phòng số 2",
-		"text.0": "Thay bằng", "text.1": "hai đoạn", "text.3": "Thêm vào"} {
+	for id, want := range map[string]string{
+		"number":     "08/TB-VP",
+		"right name": "Phan Văn Định",
+		"recipients": "Như trên\nLưu: VT",
+		"dia diem.0": "Địa điểm: Phòng số 2",
+		"text.0":     "Thay bằng",
+		"text.1":     "hai đoạn",
+		"text.3":     "Thêm vào",
+	} {
 		if got := passageText(now, id); got != want {
 			t.Errorf("%s has the text %q, want %q", id, got, want)
 		}
@@ -76,7 +100,13 @@ func TestWithEdits(t *testing.T) {
 }
 
 func TestAnyEditCanBeTypeset(t *testing.T) {
-	for name, text := range map[string]string{"one word": strings.Repeat("a", 2000), "marks": "**đậm __nghiêng ** __", "many": strings.Repeat("Thông qua nội dung\n", 100), "strange": "😀 \u202e đảo \u0301 ‰ 漢字 <&>", "nothing": ""} {
+	for name, text := range map[string]string{
+		"one word": strings.Repeat("a", 2000),
+		"marks":    "**đậm __nghiêng ** __",
+		"many":     strings.Repeat("Thông qua nội dung\n", 100),
+		"strange":  "😀 \u202e đảo \u0301 ‰ 漢字 <&>",
+		"nothing":  "",
+	} {
 		p := sampleDocument()
 		words := map[string]string{}
 		for _, x := range p.Passages() {

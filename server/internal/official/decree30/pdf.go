@@ -28,8 +28,14 @@ func (p Document) PDFForSigning(w io.Writer) (typeset.Anchors, error) {
 // layOut avoids a last page that holds little but the signatures, if the decree's smallest font size and line spacing
 // save that page.
 func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
-	options := typeset.Options{Title: p.Title, Author: p.Author, Subject: strings.Join(p.Subject, " "), Date: p.Created, BodySize: p.fontSize(),
-		Margins: [4]float64{marginTop, marginRight, marginBottom, marginLeft}}
+	options := typeset.Options{
+		Title:    p.Title,
+		Author:   p.Author,
+		Subject:  strings.Join(p.Subject, " "),
+		Date:     p.Created,
+		BodySize: p.fontSize(),
+		Margins:  [4]float64{marginTop, marginRight, marginBottom, marginLeft},
+	}
 	d := p.draw(options, leaveBlanks)
 	if d.SignatureMoved() {
 		options.BodySize = minBodyFontSize
@@ -43,8 +49,15 @@ func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
 
 func (p Document) draw(options typeset.Options, leaveBlanks bool) *typeset.Doc {
 	d := typeset.New(options)
-	head := typeset.Letterhead{Superior: sanitizeAll(p.Head.Superior), Issuer: sanitizeAll(p.Head.Issuer), Number: typeset.Sanitize(p.Head.Number), DateLine: typeset.Sanitize(p.Head.PlaceAndDate), Draft: p.Head.Draft,
-		Unnumbered: p.Head.Number == "" && p.Head.PlaceAndDate == "", LeaveBlanks: leaveBlanks}
+	head := typeset.Letterhead{
+		Superior:    sanitizeAll(p.Head.Superior),
+		Issuer:      sanitizeAll(p.Head.Issuer),
+		Number:      typeset.Sanitize(p.Head.Number),
+		DateLine:    typeset.Sanitize(p.Head.PlaceAndDate),
+		Draft:       p.Head.Draft,
+		Unnumbered:  p.Head.Number == "" && p.Head.PlaceAndDate == "",
+		LeaveBlanks: leaveBlanks,
+	}
 	if p.Kind == "" {
 		head.Subject = sanitizeAll(p.Subject)
 	}
@@ -89,7 +102,11 @@ func drawBlock(d *typeset.Doc, b Block) {
 			t.KeepTogether = true
 		}
 		for _, c := range b.Columns {
-			t.Columns = append(t.Columns, typeset.Column{Title: typeset.Sanitize(c.Title), Width: c.Width, Align: map[bool]string{true: "C"}[c.Center]})
+			t.Columns = append(t.Columns, typeset.Column{
+				Title: typeset.Sanitize(c.Title),
+				Width: c.Width,
+				Align: map[bool]string{true: "C"}[c.Center],
+			})
 		}
 		rows := make([]typeset.Row, len(b.Rows))
 		for i, cells := range b.Rows {
@@ -127,7 +144,11 @@ func (p Document) drawSignatures(d *typeset.Doc) {
 	if p.isUnsigned() {
 		return
 	}
-	right := typeset.Signature{Lines: sanitizeAll(p.Right.Lines), Name: typeset.Sanitize(p.Right.Name), Recipients: sanitizeAll(p.Recipients)}
+	right := typeset.Signature{
+		Lines:      sanitizeAll(p.Right.Lines),
+		Name:       typeset.Sanitize(p.Right.Name),
+		Recipients: sanitizeAll(p.Recipients),
+	}
 	if len(p.Left.Lines) == 0 {
 		d.DrawSignatureBlock(right)
 		return

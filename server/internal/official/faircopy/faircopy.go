@@ -93,8 +93,13 @@ func Read(pages []Page, form Form) *Text {
 		after := " " + t.body[i+1:min(len(t.body), i+4)].String()
 		for _, at := range blanksIn(before, w.text, after) {
 			rest := w.text[at[1]:] + after
-			t.blanks = append(t.blanks, blank{word: i, from: at[0], to: at[1],
-				isNumber: numberGap.MatchString(before + w.text[:at[0]] + "\x00" + rest), isAmount: amountUnit.MatchString(rest)})
+			t.blanks = append(t.blanks, blank{
+				word:     i,
+				from:     at[0],
+				to:       at[1],
+				isNumber: numberGap.MatchString(before + w.text[:at[0]] + "\x00" + rest),
+				isAmount: amountUnit.MatchString(rest),
+			})
 		}
 	}
 	return t
@@ -173,7 +178,10 @@ func (t *Text) Complete(fills []string) ([]pades.Overlay, official.Anchors, erro
 		l.placeNumberAndDate()
 	}
 	if size := t.pages[0].Size; t.form.Note != "" {
-		l.write(area{1, margin, float64(size.H) - 2*lineHeight, float64(size.W) - 2*margin, lineHeight}, pades.Text{Text: t.form.Note, Italic: true})
+		l.write(
+			area{1, margin, float64(size.H) - 2*lineHeight, float64(size.W) - 2*margin, lineHeight},
+			pades.Text{Text: t.form.Note, Italic: true},
+		)
 	}
 	return slices.SortedFunc(maps.Values(l.overlays), func(a, b pades.Overlay) int { return a.Page - b.Page }), l.anchors, nil
 }

@@ -21,7 +21,10 @@ func twoColumnPage(rows ...string) Page {
 			words := strings.Fields(cell)
 			for i, w := range words {
 				x := 170 + 250*column + (2*i-len(words))*wordWidth/2
-				line.Words = append(line.Words, document.Word{Text: w, Box: document.Box{X: float32(x), Y: float32(60 + 18*y), W: wordWidth - 3, H: 14}})
+				line.Words = append(line.Words, document.Word{
+					Text: w,
+					Box:  document.Box{X: float32(x), Y: float32(60 + 18*y), W: wordWidth - 3, H: 14},
+				})
 			}
 			p.Text.Lines = append(p.Text.Lines, line)
 		}
@@ -31,14 +34,23 @@ func twoColumnPage(rows ...string) Page {
 
 // A Word file that is converted with other fonts breaks its lines and pages in other places.
 func TestFormIsFoundAcrossBreaks(t *testing.T) { // [O16]
-	form := Form{Letterhead: org.Letterhead{Name: []string{"ỦY BAN NHÂN DÂN", "XÃ TÂN MINH"}, Place: "Tân Minh"}, Symbol: "UBND-VP",
-		Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Lê Minh"}}
+	form := Form{
+		Letterhead: org.Letterhead{Name: []string{"ỦY BAN NHÂN DÂN", "XÃ TÂN MINH"}, Place: "Tân Minh"},
+		Symbol:     "UBND-VP",
+		Right:      decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Lê Minh"},
+	}
 	for _, c := range []struct{ symbolEnd, name, want string }{
 		{"VP", "Lê Minh", "<nil>"}, {"KT", "Lê Minh", protocol.CodeTextIssuer}, {"VP", "Trần Sơn", protocol.CodeTextSigner},
 	} {
 		overlays, anchors, err := Read([]Page{
-			twoColumnPage("ỦY BAN NHÂN DÂN|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT", "XÃ TÂN MINH|NAM", "Số: /UBND-|Tân Minh, ngày tháng năm", c.symbolEnd,
-				"Đồng ý./.", "Nơi nhận:|CHỦ TỊCH"),
+			twoColumnPage(
+				"ỦY BAN NHÂN DÂN|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT",
+				"XÃ TÂN MINH|NAM",
+				"Số: /UBND-|Tân Minh, ngày tháng năm",
+				c.symbolEnd,
+				"Đồng ý./.",
+				"Nơi nhận:|CHỦ TỊCH",
+			),
 			twoColumnPage("- Lưu: VT.", "|"+c.name),
 		}, form).Complete(nil)
 		if !strings.HasPrefix(fmt.Sprint(err), c.want) {
@@ -61,7 +73,10 @@ func TestLineStaysInOneRowBesideAnOffsetColumn(t *testing.T) { // [O16]
 	for _, step := range []float32{-1.2, 1.2} {
 		for offset := float32(-12); offset <= 12; offset += 0.25 {
 			text := Read([]Page{{Size: document.Size{W: 595, H: 842}, Text: document.Text{Lines: []document.Line{
-				line("Số:", 100, 100), line("/NQ-UBND", 160, 100+step), line("Hải Lam, ngày tháng năm", 340, 100+offset), line("Đồng ý./.", 100, 200),
+				line("Số:", 100, 100),
+				line("/NQ-UBND", 160, 100+step),
+				line("Hải Lam, ngày tháng năm", 340, 100+offset),
+				line("Đồng ý./.", 100, 200),
 			}}}}, Form{})
 			if text.number.String() != "Số: … /NQ-UBND" || text.date == nil || text.body.String() != "Đồng ý./." {
 				t.Errorf("step %v, offset %v: number %q, date %q, body %q", step, offset, text.number, text.date, text.body)
@@ -110,11 +125,13 @@ func TestQuotedDotsAreNoBlank(t *testing.T) { // [O15]
 
 func TestBlockWithoutSpaceToSignIsNotPrintedTwice(t *testing.T) { // [O16]
 	form := Form{Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Lê Minh"}}
-	overlays, anchors, err := Read([]Page{twoColumnPage("Đồng ý./.", "Nơi nhận:|CHỦ TỊCH", "- Như trên;", "- Lưu: VT.|Lê Minh")}, form).Complete(nil)
+	overlays, anchors, err := Read([]Page{twoColumnPage("Đồng ý./.", "Nơi nhận:|CHỦ TỊCH", "- Như trên;", "- Lưu: VT.|Lê Minh")}, form).
+		Complete(nil)
 	if err != nil || len(overlays[0].Covers) != 1 || len(overlays[0].Texts) != 1 || anchors.Chair.Height < signatureSpace {
 		t.Errorf("want only the name moved down: %+v, %+v, %v", overlays, anchors.Chair, err)
 	}
-	_, _, err = Read([]Page{twoColumnPage("Đồng ý./.", "Nơi nhận:|CHỦ TỊCH", "- Lưu: VT.|Lê Minh", "", "|Phụ lục kèm theo")}, form).Complete(nil)
+	_, _, err = Read([]Page{twoColumnPage("Đồng ý./.", "Nơi nhận:|CHỦ TỊCH", "- Lưu: VT.|Lê Minh", "", "|Phụ lục kèm theo")}, form).
+		Complete(nil)
 	if !strings.HasPrefix(fmt.Sprint(err), protocol.CodeTextSignatureSpace) {
 		t.Errorf("with text below the name: %v", err)
 	}

@@ -183,7 +183,12 @@ func (t *Text) findBlocks() {
 		top, hasRecipients := recipientsTop[c[0].page]
 		isBesideRecipients := hasRecipients && offCenter > 0 && math.Abs(c[0].top-top) < signatureSpace/2
 		isExpected, isExact := b.matches(t.form.Right, t.form.Left) // an exact block counts even if it has no space to sign
-		if isExact || ok && (isExpected || isBesideRecipients || authorityLine.MatchString(c.String()) || offCenter > 0 && personName.MatchString(b.name.String())) {
+		if isExact ||
+			ok &&
+				(isExpected ||
+					isBesideRecipients ||
+					authorityLine.MatchString(c.String()) ||
+					offCenter > 0 && personName.MatchString(b.name.String())) {
 			t.blocks = append(t.blocks, b)
 			slices.Concat(slices.Concat(b.lines...), slices.Concat(b.hints...), b.name).markAsForm()
 		}

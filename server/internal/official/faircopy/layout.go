@@ -118,7 +118,15 @@ func (l *layout) placeNumberAndDate() {
 		l.cover(l.symbolEnd.area().padded(1, 0))
 	}
 	l.placeLine(l.number, leftColumn, "", []string{"Số:", "0000", "/" + l.form.Symbol}, &a.Number)
-	l.placeLine(l.date, rightColumn, "I", []string{l.form.Letterhead.Place + ", ngày", " 00 ", "tháng", " 00 ", "năm", " 0000 "}, &a.Day, &a.Month, &a.Year)
+	l.placeLine(
+		l.date,
+		rightColumn,
+		"I",
+		[]string{l.form.Letterhead.Place + ", ngày", " 00 ", "tháng", " 00 ", "năm", " 0000 "},
+		&a.Day,
+		&a.Month,
+		&a.Year,
+	)
 	if l.issuer == "" && l.number == nil {
 		width, _ := l.size(1)
 		l.write(area{1, leftColumn*width - blockWidth/2, margin - 2.2*lineHeight, blockWidth, lineHeight},
@@ -136,7 +144,12 @@ func (l *layout) placeLine(old span, column float64, style string, parts []strin
 		center, middle = old.center(), old.middle()
 	}
 	widthOf := func(s string) float64 { return l.metrics.TextWidth(s, style, fontSize) * pointsPerMillimetre }
-	a := area{page: 1, left: center - widthOf(strings.Join(parts, ""))/2, top: middle - lineHeight/2, height: lineHeight}
+	a := area{
+		page:   1,
+		left:   center - widthOf(strings.Join(parts, ""))/2,
+		top:    middle - lineHeight/2,
+		height: lineHeight,
+	}
 	for i, part := range parts {
 		a.left, a.width = a.left+a.width, widthOf(part)
 		if i%2 == 1 {
@@ -169,7 +182,12 @@ func (l *layout) fillBlanks(fills []string) error {
 			return &Refusal{protocol.CodeTextNoSpace, excerpt("", filled[i])}
 		}
 		l.cover(a)
-		l.write(a, pades.Text{Text: filled[i], Size: l.body[i].fontSize(), Bold: l.body[i].isBold, Italic: l.body[i].isItalic})
+		l.write(a, pades.Text{
+			Text:   filled[i],
+			Size:   l.body[i].fontSize(),
+			Bold:   l.body[i].isBold,
+			Italic: l.body[i].isItalic,
+		})
 	}
 	return nil
 }
@@ -186,7 +204,13 @@ func (l *layout) placeSignatures() error {
 	if err != nil {
 		return err
 	}
-	seal := area{right.page, right.left + right.width/3 - sealDiameter, right.top + (right.height-sealDiameter)/2, sealDiameter, sealDiameter}
+	seal := area{
+		right.page,
+		right.left + right.width/3 - sealDiameter,
+		right.top + (right.height-sealDiameter)/2,
+		sealDiameter,
+		sealDiameter,
+	}
 	l.anchors.Chair = l.anchor(right)
 	l.anchors.Seal = l.anchor(seal)
 	if l.form.Left.Name == "" {

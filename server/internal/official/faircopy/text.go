@@ -81,8 +81,16 @@ func rowsOf(p Page, number int) (rows []span) {
 		var line span
 		box := l.Box()
 		for _, w := range l.Words {
-			line = append(line, &word{text: w.Text, page: number, left: float64(w.Box.X), right: float64(w.Box.X + w.Box.W),
-				top: float64(box.Y), bottom: float64(box.Y + box.H), isBold: l.Bold, isItalic: l.Italic})
+			line = append(line, &word{
+				text:     w.Text,
+				page:     number,
+				left:     float64(w.Box.X),
+				right:    float64(w.Box.X + w.Box.W),
+				top:      float64(box.Y),
+				bottom:   float64(box.Y + box.H),
+				isBold:   l.Bold,
+				isItalic: l.Italic,
+			})
 		}
 		if len(line) > 0 {
 			lines = append(lines, line)

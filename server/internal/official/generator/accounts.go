@@ -18,7 +18,9 @@ func WriteAccountList(w io.Writer, list protocol.AccountList, translate func(key
 	}
 	date := func(t time.Time) string { return datefmt.Date(t.In(workday.VietnamTimeZone)) }
 	var header []string
-	for _, column := range []string{"kind", "id", "name", "state", "department", "second_factor", "created", "last_used", "secret_changed"} {
+	for _, column := range []string{
+		"kind", "id", "name", "state", "department", "second_factor", "created", "last_used", "secret_changed",
+	} {
 		header = append(header, translate("account_list.column."+column))
 	}
 	rows := [][]string{header}

@@ -126,7 +126,12 @@ func (a Attendance) introLines() []string {
 		out = append(out, "Địa điểm: "+s.Place+".")
 	}
 	if s.MemberCount > 0 {
-		out = append(out, strings.TrimSpace(fmt.Sprintf(a.data.terms("%s Thành viên dự họp: %d/%d."), a.data.attendanceAtOpeningText(s), s.MembersAttending, s.MemberCount)))
+		out = append(out, strings.TrimSpace(fmt.Sprintf(
+			a.data.terms("%s Thành viên dự họp: %d/%d."),
+			a.data.attendanceAtOpeningText(s),
+			s.MembersAttending,
+			s.MemberCount,
+		)))
 	}
 	return out
 }
@@ -145,8 +150,14 @@ var attendanceColumns = []string{"STT", "Họ và tên", "Chức vụ", "Đến"
 // Document returns the list in the Decree 30/2020 format, with space for signatures.
 func (a Attendance) Document() decree30.Document {
 	day := a.sitting.Started.In(a.data.Zone)
-	out := decree30.Document{Title: "Danh sách điểm danh " + a.subject(), Author: a.data.Room, Created: day, FontSize: 13,
-		Kind: attendanceTitle, Subject: []string{a.subject()}}
+	out := decree30.Document{
+		Title:    "Danh sách điểm danh " + a.subject(),
+		Author:   a.data.Room,
+		Created:  day,
+		FontSize: 13,
+		Kind:     attendanceTitle,
+		Subject:  []string{a.subject()},
+	}
 	for _, f := range a.introLines() {
 		out.Body = append(out.Body, decree30.Paragraph(f))
 	}
@@ -177,8 +188,13 @@ func (a Attendance) XLSX(w io.Writer) error {
 	for i, l := range a.rows() {
 		out.addRow(i+1, l.name, l.position, timeOfDay(l.arrived), timeOfDay(l.left), l.note)
 	}
-	out.recordErr(out.f.SetDocProps(&excelize.DocProperties{Title: attendanceTitle, Creator: a.data.Room, LastModifiedBy: a.data.Room,
-		Created: a.sitting.Started.UTC().Format(time.RFC3339), Modified: a.sitting.Started.UTC().Format(time.RFC3339)}))
+	out.recordErr(out.f.SetDocProps(&excelize.DocProperties{
+		Title:          attendanceTitle,
+		Creator:        a.data.Room,
+		LastModifiedBy: a.data.Room,
+		Created:        a.sitting.Started.UTC().Format(time.RFC3339),
+		Modified:       a.sitting.Started.UTC().Format(time.RFC3339),
+	}))
 	if err := out.write(w); err != nil {
 		return fmt.Errorf("attendance list: %w", err)
 	}

@@ -22,8 +22,14 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 	if len(c.Questions) == 0 || !c.Questions[0].HasResult() {
 		return decree30.Document{}, ErrNotHeld
 	}
-	out := decree30.Document{Title: "Báo cáo tổng hợp ý kiến: " + s.Meeting.Title, Author: s.Room, Created: c.Questions[0].Closed.In(s.Zone), FontSize: 13,
-		Kind: "BÁO CÁO", Subject: []string{"Tổng hợp kết quả lấy ý kiến bằng văn bản", s.Meeting.Title}}
+	out := decree30.Document{
+		Title:    "Báo cáo tổng hợp ý kiến: " + s.Meeting.Title,
+		Author:   s.Room,
+		Created:  c.Questions[0].Closed.In(s.Zone),
+		FontSize: 13,
+		Kind:     "BÁO CÁO",
+		Subject:  []string{"Tổng hợp kết quả lấy ý kiến bằng văn bản", s.Meeting.Title},
+	}
 	out.Body = slices.Concat([]decree30.Block{decree30.Heading{Text: "I. VIỆC LẤY Ý KIẾN", Level: 1}}, s.consultationCourse(),
 		[]decree30.Block{decree30.Heading{Text: "II. KẾT QUẢ", Level: 1}, paragraphPart("rule", s.consultationRule())})
 	for n, v := range c.Questions {
@@ -47,7 +53,8 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 		deadline += ". Do máy chủ gián đoạn hoặc bị chỉnh giờ, hạn nhận phiếu được kéo dài đến " + s.formatDateTime(vote.Deadline)
 	}
 	if vote.Cause == meeting.ClosedManually {
-		deadline += ". Việc lấy ý kiến kết thúc lúc " + s.formatDateTime(vote.Closed) + s.terms(", khi không còn thành viên nào phải trả lời")
+		deadline += ". Việc lấy ý kiến kết thúc lúc " + s.formatDateTime(vote.Closed) +
+			s.terms(", khi không còn thành viên nào phải trả lời")
 	}
 	signed := 0
 	for _, m := range c.Members {
@@ -59,8 +66,10 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	if signed > 0 {
 		counts += fmt.Sprintf(", trong đó %d phiếu có chữ ký số", signed)
 	}
-	out := []decree30.Block{paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
-		s.formatDateTime(c.Sent), s.nameWithHonorific(c.Approver)))}
+	out := []decree30.Block{
+		paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
+			s.formatDateTime(c.Sent), s.nameWithHonorific(c.Approver))),
+	}
 	if name := s.Office.Org.Bodies[c.Body].Name; name != "" {
 		out = append(out, paragraphPart("body", s.terms("Cơ quan có thành viên được lấy ý kiến: ")+name+"."))
 	}
@@ -144,7 +153,12 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 	out := append(questionBlocks(n, v),
 		paragraphPart("counts", fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d; không có phiếu được tính: %d.",
 			r.For-len(r.SilentConsent), r.Against, r.Neutral, len(members)-r.Cast)),
-		decree30.BlockGroup{ID: "verdict", Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: meeting.ConsultationVerdict(r).Render(s.translate) + ".", Bold: true}}}}})
+		decree30.BlockGroup{
+			ID: "verdict",
+			Blocks: []decree30.Block{
+				decree30.Text{Runs: []decree30.Run{{Text: meeting.ConsultationVerdict(r).Render(s.translate) + ".", Bold: true}}},
+			},
+		})
 	if r.Verdict.IsNotAdopted() {
 		out = append(out, paragraphPart("next meeting", s.translate("consultation.next_meeting")))
 	}
@@ -212,10 +226,16 @@ func (s MeetingData) AnswerForm(who meeting.PersonID) (decree30.Document, time.T
 		return decree30.Document{}, time.Time{}, ErrNoResult
 	}
 	m := c.Members[at]
-	out := decree30.Document{Title: "Phiếu ghi ý kiến: " + s.Meeting.Title, Author: m.Name, FontSize: 13,
-		Head: s.unissuedHead(m.Answer.At),
-		Kind: "PHIẾU GHI Ý KIẾN", Subject: []string{s.Meeting.Title}, Recipients: []string{"Thư ký tổng hợp ý kiến"},
-		Right: decree30.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Name: m.Name}}
+	out := decree30.Document{
+		Title:      "Phiếu ghi ý kiến: " + s.Meeting.Title,
+		Author:     m.Name,
+		FontSize:   13,
+		Head:       s.unissuedHead(m.Answer.At),
+		Kind:       "PHIẾU GHI Ý KIẾN",
+		Subject:    []string{s.Meeting.Title},
+		Recipients: []string{"Thư ký tổng hợp ý kiến"},
+		Right:      decree30.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Name: m.Name},
+	}
 	out.Body = append([]decree30.Block{decree30.LabeledParagraph("Người cho ý kiến", withPosition(m.Name, m.FullPosition())+"."),
 		decree30.Paragraph("Trả lời phiếu lấy ý kiến gửi lúc " + s.formatDateTime(c.Sent) + ".")}, s.consultationDocuments()...)
 	for n, v := range c.Questions {
@@ -226,8 +246,10 @@ func (s MeetingData) AnswerForm(who meeting.PersonID) (decree30.Document, time.T
 		}
 	}
 	if f := m.Answer.File; f.Hash != "" { // the hash makes the signature cover the file
-		out.Body = append(out.Body, decree30.Paragraph(fmt.Sprintf("Tệp kèm theo: %s (%d trang). Mã SHA-256 của bản PDF lưu trong hệ thống: %s %s %s %s.",
-			f.Name, f.Pages, f.Hash[:16], f.Hash[16:32], f.Hash[32:48], f.Hash[48:])))
+		out.Body = append(out.Body,
+			decree30.Paragraph(fmt.Sprintf("Tệp kèm theo: %s (%d trang). Mã SHA-256 của bản PDF lưu trong hệ thống: %s %s %s %s.",
+				f.Name, f.Pages, f.Hash[:16], f.Hash[16:32], f.Hash[32:48], f.Hash[48:])),
+		)
 	}
 	out.Body = append(out.Body, decree30.Paragraph("Hệ thống nhận ý kiến này lúc "+s.formatDateTime(m.Answer.At)+"./."))
 	return out, m.Answer.At, nil

@@ -17,11 +17,44 @@ import (
 func sampleConsultation(t *testing.T, edits ...meeting.Command) MeetingData {
 	const title = "Kế hoạch phòng, chống thiên tai năm 2027"
 	s := &meetingScript{t: t, translate: func() func(string, ...any) string { return vietnameseTranslator(t) }}
-	s.at(20, 8, 0).mustExecute(secretary, meeting.Create{Description: meeting.Description{Title: title, Purpose: meeting.ForOpinions}, Creator: meeting.Participant{Name: "Đỗ Thị Lan"}},
-		meeting.PlanConsultation{Title: title, Questions: []string{"Thông qua dự thảo Kế hoạch", "Bố trí 350 triệu đồng từ nguồn dự phòng"}, Workdays: 1},
-		meeting.AttachDocument{Item: meeting.ConsultationItem, Document: "d", Title: "Tờ trình số 12/TTr-KT", Hash: strings.Repeat("a", 64), Name: "a.pdf", Pages: 1, Bytes: 1})
-	s.add(meeting.Participant{Person: chairman, Name: "Nguyễn Văn Hùng", Position: "Chủ tịch", Order: 1, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}})
-	s.add(meeting.Participant{Person: deputy, Name: "Trần Thị An", Position: "Phó Chủ tịch", Order: 2, Member: true, Roles: []meeting.Role{meeting.Chair}})
+	s.at(20, 8, 0).mustExecute(
+		secretary,
+		meeting.Create{
+			Description: meeting.Description{Title: title, Purpose: meeting.ForOpinions},
+			Creator:     meeting.Participant{Name: "Đỗ Thị Lan"},
+		},
+		meeting.PlanConsultation{
+			Title:     title,
+			Questions: []string{"Thông qua dự thảo Kế hoạch", "Bố trí 350 triệu đồng từ nguồn dự phòng"},
+			Workdays:  1,
+		},
+		meeting.AttachDocument{
+			Item:     meeting.ConsultationItem,
+			Document: "d",
+			Title:    "Tờ trình số 12/TTr-KT",
+			Hash:     strings.Repeat("a", 64),
+			Name:     "a.pdf",
+			Pages:    1,
+			Bytes:    1,
+		},
+	)
+	s.add(meeting.Participant{
+		Person:   chairman,
+		Name:     "Nguyễn Văn Hùng",
+		Position: "Chủ tịch",
+		Order:    1,
+		Member:   true,
+		Chairman: true,
+		Roles:    []meeting.Role{meeting.Chair},
+	})
+	s.add(meeting.Participant{
+		Person:   deputy,
+		Name:     "Trần Thị An",
+		Position: "Phó Chủ tịch",
+		Order:    2,
+		Member:   true,
+		Roles:    []meeting.Role{meeting.Chair},
+	})
 	for n := 3; n <= 7; n++ {
 		s.add(numberedMember(n))
 	}
@@ -36,7 +69,12 @@ func sampleConsultation(t *testing.T, edits ...meeting.Command) MeetingData {
 	s.mustExecute(deputy, answer(0, "Cần giải ngân trước tháng 6."))
 	s.mustExecute("m3", withFile)
 	s.mustExecute("m4", answer(1, ""))
-	s.at(23, 9, 0).mustExecute(secretary, meeting.RemoveParticipant{Person: "m4"}, meeting.RemoveParticipant{Person: "m5"}, meeting.ExtendConsultation{Until: s.state.Ends.AddDate(0, 0, 2)})
+	s.at(23, 9, 0).mustExecute(
+		secretary,
+		meeting.RemoveParticipant{Person: "m4"},
+		meeting.RemoveParticipant{Person: "m5"},
+		meeting.ExtendConsultation{Until: s.state.Ends.AddDate(0, 0, 2)},
+	)
 	s.mustExecute("m6", answer(0, ""))
 	s.at(25, 17, 5).mustExecute("", meeting.ExtendVote{Item: meeting.ConsultationItem, Vote: "q1", Until: s.now.Add(10 * time.Minute)})
 	s.at(25, 17, 15).mustExecute("", meeting.EndVote{Item: meeting.ConsultationItem, Vote: "q1"})

@@ -30,11 +30,27 @@ func TestDocumentsFollowCorrectedAttendance(t *testing.T) {
 	arrival := s.at(24, 9, 15).now
 	s.at(25, 8, 0).mustExecute(secretary,
 		meeting.CorrectAttendance{Sitting: 1, Person: "m6", As: attendance.Absent, Excuse: "Đi viện", Reason: "private-reason"},
-		meeting.CorrectAttendance{Sitting: 1, Person: "m3", As: attendance.Present, Spans: []attendance.Span{{From: arrival}}, Reason: "private-reason"},
+		meeting.CorrectAttendance{
+			Sitting: 1,
+			Person:  "m3",
+			As:      attendance.Present,
+			Spans:   []attendance.Span{{From: arrival}},
+			Reason:  "private-reason",
+		},
 		meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Present, Reason: "private-reason"})
 	documents := s.documentTextsByKind()
-	wantInDocument(t, documents["minutes"], true, "Khi khai mạc có 5/7", "Thành viên dự họp: 6/7", "Lê Văn G., Ủy viên (vắng có lý do)", "Lê Văn D., Ủy viên (đến lúc 09 giờ 15)",
-		"có mặt khi biểu quyết 06 (sáu)", "là vắng mặt: đồng chí Lê Văn D., Ủy viên; đồng chí Lê Văn G.", "là có mặt: đồng chí Lê Văn H.")
+	wantInDocument(
+		t,
+		documents["minutes"],
+		true,
+		"Khi khai mạc có 5/7",
+		"Thành viên dự họp: 6/7",
+		"Lê Văn G., Ủy viên (vắng có lý do)",
+		"Lê Văn D., Ủy viên (đến lúc 09 giờ 15)",
+		"có mặt khi biểu quyết 06 (sáu)",
+		"là vắng mặt: đồng chí Lê Văn D., Ủy viên; đồng chí Lê Văn G.",
+		"là có mặt: đồng chí Lê Văn H.",
+	)
 	wantInDocument(t, documents["minutes"], false, "Đi viện", "private-reason", "Trình bày: Đồng chí Lê Văn D.")
 	wantInDocument(t, documents["notice"], true, "6/7")
 	wantInDocument(t, documents["list"], true, "5/7", "6/7", "Đến muộn")
@@ -50,7 +66,14 @@ func TestMinutesFollowCorrectedSpeaker(t *testing.T) {
 	s.mustExecute(secretary, meeting.CorrectSpeaker{Item: "fee", Note: notes[1].ID, Speaker: "m3", Reason: "Gõ chậm"},
 		meeting.CorrectSpeaker{Item: "fee", Note: notes[2].ID, Speaker: "m7", Reason: "Mời nhầm người"})
 	minutes := s.documentTextsByKind()["minutes"]
-	wantInDocument(t, minutes, true, "Lê Văn D., Ủy viên phát biểu: Ý một.\nÝ hai.", "Lê Văn E., Ủy viên phát biểu.", "Lê Văn H., Ủy viên phát biểu: Ý ba.")
+	wantInDocument(
+		t,
+		minutes,
+		true,
+		"Lê Văn D., Ủy viên phát biểu: Ý một.\nÝ hai.",
+		"Lê Văn E., Ủy viên phát biểu.",
+		"Lê Văn H., Ủy viên phát biểu: Ý ba.",
+	)
 	wantInDocument(t, minutes, false, "Lê Văn F., Ủy viên phát biểu")
 }
 
@@ -65,11 +88,22 @@ func (m *randomMeeting) correctAtRandom() {
 	at := func(minutes ...time.Duration) time.Time {
 		return m.state.Sittings[number-1].Started.Add(pick(m, minutes...) * time.Minute)
 	}
-	c := meeting.CorrectAttendance{Sitting: number, Person: m.anyMember().Person, As: pick(m, attendance.Present, attendance.Absent, attendance.AttendsByPhone), Reason: "private-reason"}
+	c := meeting.CorrectAttendance{
+		Sitting: number,
+		Person:  m.anyMember().Person,
+		As:      pick(m, attendance.Present, attendance.Absent, attendance.AttendsByPhone),
+		Reason:  "private-reason",
+	}
 	// A chair who is still presiding may be recorded as having left, but items that they started later show a return.
 	stillPresides := c.Person == m.state.Presiding && m.state.Sittings[number-1].Ended.IsZero()
 	if c.As == attendance.Present && !stillPresides {
-		c.Spans = pick(m, nil, []attendance.Span{{From: at(-5, 1, 12)}}, []attendance.Span{{To: at(1, 12)}}, []attendance.Span{{To: at(1, 6)}, {From: at(7, 20)}})
+		c.Spans = pick(
+			m,
+			nil,
+			[]attendance.Span{{From: at(-5, 1, 12)}},
+			[]attendance.Span{{To: at(1, 12)}},
+			[]attendance.Span{{To: at(1, 6)}, {From: at(7, 20)}},
+		)
 	}
 	before := m.data().Meeting
 	if m.tryCommand(secretary, c) != nil {
@@ -155,10 +189,19 @@ func TestCorrectionCanBeRepeatedAfterAVote(t *testing.T) {
 
 func TestCorrectedSpeakerIsListedAlthoughRemovedBeforeTheSitting(t *testing.T) {
 	s := newCommune(t)
-	s.at(24, 7, 50).mustExecute(secretary, meeting.RecordPresence{People: []meeting.PersonID{"m7"}, As: attendance.AttendsByPhone}, meeting.RemoveParticipant{Person: "m7"})
+	s.at(24, 7, 50).mustExecute(
+		secretary,
+		meeting.RecordPresence{People: []meeting.PersonID{"m7"}, As: attendance.AttendsByPhone},
+		meeting.RemoveParticipant{Person: "m7"},
+	)
 	s.open(sevenMembers[:6]...)
 	s.speak("m3", "Ý một")
-	s.mustExecute(secretary, meeting.CorrectSpeaker{Item: "fee", Note: s.state.Secretariat["fee"].Notes[0].ID, Speaker: "m7", Reason: "Nhầm"})
+	s.mustExecute(secretary, meeting.CorrectSpeaker{
+		Item:    "fee",
+		Note:    s.state.Secretariat["fee"].Notes[0].ID,
+		Speaker: "m7",
+		Reason:  "Nhầm",
+	})
 	if a := s.data().Meeting.Sittings[0].Attendee("m7"); !a.Attended || a.Member || a.InRoom {
 		t.Errorf("got %+v, want a non-member who attended by telephone", a)
 	}
@@ -169,7 +212,12 @@ func TestCorrectedGuestKeepsTheItem(t *testing.T) {
 	s.at(24, 9, 0).mustExecute(chairman, setItem("road", meeting.Running), meeting.SetGuestPresence{Item: "road", As: attendance.Present})
 	s.at(24, 9, 40).mustExecute(chairman, setItem("road", meeting.Done), meeting.Close{})
 	from := s.at(24, 9, 10).now
-	s.at(25, 8, 0).mustExecute(secretary, meeting.CorrectAttendance{Sitting: 1, Person: guest, As: attendance.Present,
-		Spans: []attendance.Span{{From: from, To: from.Add(10 * time.Minute)}}, Reason: "Nhầm giờ"})
+	s.at(25, 8, 0).mustExecute(secretary, meeting.CorrectAttendance{
+		Sitting: 1,
+		Person:  guest,
+		As:      attendance.Present,
+		Spans:   []attendance.Span{{From: from, To: from.Add(10 * time.Minute)}},
+		Reason:  "Nhầm giờ",
+	})
 	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "(dự nội dung 2 từ 09 giờ 10 đến 09 giờ 20)")
 }

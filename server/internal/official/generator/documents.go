@@ -15,15 +15,23 @@ import (
 func (s MeetingData) Invitation() (decree30.Document, error) {
 	plan := s.Meeting.Invitation
 	greeting := capitalize(strings.TrimSpace(s.issuerName(official.Invitation) + " trân trọng kính mời các đại biểu:"))
-	out := decree30.Document{Title: "Giấy mời " + plan.Title, Author: s.Room, Created: plan.Starts.In(s.Zone),
-		Kind: "GIẤY MỜI", Subject: []string{"Dự " + titleAsNoun(plan.Title)}}
+	out := decree30.Document{
+		Title:   "Giấy mời " + plan.Title,
+		Author:  s.Room,
+		Created: plan.Starts.In(s.Zone),
+		Kind:    "GIẤY MỜI",
+		Subject: []string{"Dự " + titleAsNoun(plan.Title)},
+	}
 	var invitees, agenda []decree30.Block
 	// A unit stands for the people whom it adds, so that its answer does not change an invitation that has been issued.
 	people := slices.DeleteFunc(slices.Clone(plan.Invitees), func(p record.Person) bool {
 		return slices.ContainsFunc(plan.Units, func(u record.InvitedUnit) bool { return slices.Contains(u.Added, p.Person) })
 	})
 	for n, p := range people {
-		invitees = append(invitees, paragraphPart("person "+string(p.Person), "- "+s.capitalizedNameWithHonorific(p)+listPunctuation(n, len(people)+len(plan.Units))))
+		invitees = append(invitees, paragraphPart(
+			"person "+string(p.Person),
+			"- "+s.capitalizedNameWithHonorific(p)+listPunctuation(n, len(people)+len(plan.Units)),
+		))
 	}
 	for n, u := range plan.Units {
 		invitees = append(invitees, paragraphPart("unit "+string(u.ID), "- Đại diện "+u.Name+listPunctuation(n, len(plan.Units))))
@@ -37,8 +45,10 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 	}
 	out.Body = slices.Concat([]decree30.Block{
 		decree30.Paragraph(greeting),
-		decree30.LabeledParagraph("Tới dự", plan.Title+"."), decree30.LabeledParagraph("Thời gian", when+"."),
-		decree30.LabeledParagraph("Địa điểm", textOrFillInBlank(plan.Place)+"."), decree30.LabeledParagraph("Chủ trì", textOrFillInBlank(s.capitalizedNameWithHonorific(plan.Chair))+"."),
+		decree30.LabeledParagraph("Tới dự", plan.Title+"."),
+		decree30.LabeledParagraph("Thời gian", when+"."),
+		decree30.LabeledParagraph("Địa điểm", textOrFillInBlank(plan.Place)+"."),
+		decree30.LabeledParagraph("Chủ trì", textOrFillInBlank(s.capitalizedNameWithHonorific(plan.Chair))+"."),
 		decree30.BlockGroup{ID: "invited", Blocks: []decree30.Block{decree30.Heading{Text: "Thành phần:", Level: 1}}},
 	}, orBlankLines(invitees), []decree30.Block{
 		decree30.Heading{Text: "Chương trình:", Level: 1}, decree30.BlockGroup{ID: "programme", Blocks: orBlankLines(agenda)},

@@ -66,10 +66,23 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 		}
 		return Person{p.Name, p.FullPosition()}
 	}
-	out := Vote{Issuer: s.issuerName(official.VoteProtocol), Letterhead: s.letterhead(official.VoteProtocol),
-		Meeting: s.Meeting.Title, Place: setting.Place,
-		Number: item.Number, Item: item.Title, Presiding: signer(setting.Chair), Secretary: signer(setting.Secretary), People: setting.People,
-		Voting: voting, Result: result, Digest: digest, Zone: s.Zone, Translate: s.translate, isCouncil: s.isCouncil()}
+	out := Vote{
+		Issuer:     s.issuerName(official.VoteProtocol),
+		Letterhead: s.letterhead(official.VoteProtocol),
+		Meeting:    s.Meeting.Title,
+		Place:      setting.Place,
+		Number:     item.Number,
+		Item:       item.Title,
+		Presiding:  signer(setting.Chair),
+		Secretary:  signer(setting.Secretary),
+		People:     setting.People,
+		Voting:     voting,
+		Result:     result,
+		Digest:     digest,
+		Zone:       s.Zone,
+		Translate:  s.translate,
+		isCouncil:  s.isCouncil(),
+	}
 	out.text = votedText(setting)
 	out.tellers = s.tellersText(setting)
 	for _, v := range item.Votes() {
@@ -257,7 +270,12 @@ func (v Vote) CSV(w io.Writer) error {
 	}
 	if all := v.votersWithPublicBallots(); len(all) > 0 {
 		row("")
-		row(v.Translate("vote.record.name"), v.Translate("vote.record.position"), v.Translate("vote.record.choice"), v.Translate("vote.remark_of"))
+		row(
+			v.Translate("vote.record.name"),
+			v.Translate("vote.record.position"),
+			v.Translate("vote.record.choice"),
+			v.Translate("vote.remark_of"),
+		)
 		for _, who := range all {
 			row(v.name(who), v.People[who].FullPosition(), v.choiceText(who), v.ballot(who).Remark)
 		}
@@ -304,9 +322,23 @@ func (v Vote) JSON(w io.Writer) error {
 		return ErrNoResult
 	}
 	x := v.Voting
-	out := VoteExport{Meeting: v.Meeting, Item: v.Item, Question: x.Plan.Question, Poll: x.Plan.Poll, State: x.State, Opened: x.Opened, Closed: x.Closed,
-		Roll: x.Roll, Names: map[meeting.PersonID]string{}, Taken: x.Voted.List(), Choices: x.Choices.Map(), Result: v.Result,
-		Sentence: v.resultSentence(v.Result), Digest: v.Digest, Corrected: x.Corrections}
+	out := VoteExport{
+		Meeting:   v.Meeting,
+		Item:      v.Item,
+		Question:  x.Plan.Question,
+		Poll:      x.Plan.Poll,
+		State:     x.State,
+		Opened:    x.Opened,
+		Closed:    x.Closed,
+		Roll:      x.Roll,
+		Names:     map[meeting.PersonID]string{},
+		Taken:     x.Voted.List(),
+		Choices:   x.Choices.Map(),
+		Result:    v.Result,
+		Sentence:  v.resultSentence(v.Result),
+		Digest:    v.Digest,
+		Corrected: x.Corrections,
+	}
 	for _, who := range x.Roll.People() {
 		out.Names[who] = v.name(who)
 	}

@@ -23,7 +23,10 @@ func sampleOffice(level official.Level, place string) roster.State {
 		}
 	}
 	return roster.State{Org: org.Apply(org.State{}, change), People: map[roster.PersonID]roster.Person{
-		chairman: {ID: chairman, Name: "Nguyễn Văn Hùng"}, "huan": {ID: "huan", Name: "Trần Đình Huấn"}, "dinh": {ID: "dinh", Name: "Cao Xuân Đĩnh"}}}
+		chairman: {ID: chairman, Name: "Nguyễn Văn Hùng"},
+		"huan":   {ID: "huan", Name: "Trần Đình Huấn"},
+		"dinh":   {ID: "dinh", Name: "Cao Xuân Đĩnh"},
+	}}
 }
 
 // publicResolutions returns a generated resolution for each decided matter outside the restricted items.

@@ -35,7 +35,15 @@ func (s *meetingScript) uploadDraft(id meeting.DocumentID, title string) error {
 	if _, exists := s.state.Contents[item].Document(id); exists {
 		return s.tryCommand(secretary, meeting.ReplaceDocument{Item: item, Document: id, Hash: hash, Name: "a.pdf", Pages: 1, Bytes: 1})
 	}
-	return s.tryCommand(secretary, meeting.AttachDocument{Item: item, Document: id, Title: title, Hash: hash, Name: "a.pdf", Pages: 1, Bytes: 1})
+	return s.tryCommand(secretary, meeting.AttachDocument{
+		Item:     item,
+		Document: id,
+		Title:    title,
+		Hash:     hash,
+		Name:     "a.pdf",
+		Pages:    1,
+		Bytes:    1,
+	})
 }
 
 func (s *meetingScript) countPaperBallots(id meeting.VoteID, cast, invalid int, counts ...int) {
@@ -55,39 +63,77 @@ func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
 			s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "second"})
 			s.countPaperBallots("second", 7, 0, 6, 5, 1)
 		}, []string{"minutes: Trúng cử: Ông Giáp", "minutes! Kết quả sau 2 vòng", "protocols! Kết quả sau 2 vòng"}},
-		"two seats and 6:4:4": {func(s *meetingScript) {
-			s.open(sevenMembers...).mustExecute(secretary, prepare("v", planOfKind(meeting.Election, "Bầu tổ thẩm định", "")),
-				meeting.AppointTellers{Item: "fee", Vote: "v", People: []meeting.PersonID{"m4", "m3"}})
-			s.countPaperBallots("v", 7, 0, 6, 4, 4)
-			first := s.documentTextsByKind()["protocols"]
-			s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "second"})
-			s.countPaperBallots("second", 6, 1, 1, 4)
-			if !strings.HasPrefix(s.documentTextsByKind()["protocols"], first) {
-				s.t.Errorf("the second round changed the protocol of the first")
-			}
-		}, []string{"protocols: Ban kiểm phiếu: đồng chí Lê Văn D.", "protocols: Số người cần bầu: 2", "protocols: Trúng cử: Ông Giáp; còn thiếu 1 người.",
-			"protocols: (vòng 2)", "protocols: Lê Văn E.", "protocols: Số người cần bầu: 1. Số phiếu thu được: 6.",
-			"protocols: Số phiếu hợp lệ: 5. Số phiếu không hợp lệ: 1. Có mặt không tham gia: 1.\n", "protocols: Trúng cử: Ông Giáp, Ông Bính.",
-			"protocols: Xác nhận của Ban kiểm phiếu", "protocols: Lê Văn D.", "minutes: Bầu cử (vòng 2)", "minutes: không hợp lệ 01", "minutes! biểu quyết lại",
-			"notice: Bầu cử: “Bầu tổ thẩm định”. Trúng cử: Ông Giáp, Ông Bính.", "notice! Bà Ất"}},
-		"an amended draft that is replaced after its adoption": {func(s *meetingScript) {
-			s.open(sevenMembers...)
-			for _, p := range []meeting.VotePlan{planOfKind(meeting.Amendment, "Bỏ Điều 3", "d"),
-				planOfKind(meeting.Adoption, "Thông qua toàn văn", "d"), planOfKind(meeting.Procedural, "Thông qua chương trình kỳ họp", "")} {
-				if err := s.uploadDraft("d", "Dự thảo về phí"); err != nil {
-					s.t.Fatal(err)
+		"two seats and 6:4:4": {
+			func(s *meetingScript) {
+				s.open(sevenMembers...).mustExecute(secretary, prepare("v", planOfKind(meeting.Election, "Bầu tổ thẩm định", "")),
+					meeting.AppointTellers{Item: "fee", Vote: "v", People: []meeting.PersonID{"m4", "m3"}})
+				s.countPaperBallots("v", 7, 0, 6, 4, 4)
+				first := s.documentTextsByKind()["protocols"]
+				s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "second"})
+				s.countPaperBallots("second", 6, 1, 1, 4)
+				if !strings.HasPrefix(s.documentTextsByKind()["protocols"], first) {
+					s.t.Errorf("the second round changed the protocol of the first")
 				}
-				s.mustExecute(secretary, prepare(meeting.VoteID(p.Kind), p))
-				s.cast("fee", meeting.VoteID(p.Kind), "0000011")
-			}
-		}, []string{"minutes: sửa đổi dự thảo: “Bỏ Điều 3”. Văn bản được biểu quyết: “Dự thảo về phí”, bản 1.", "minutes: bản 2.", "minutes! bản 3",
-			"minutes: chương trình kỳ họp", "protocols: phí”, bản 1.", "protocols: phí”, bản 2.",
-			"notice: phí”, bản 2. Thông qua: 5/7", "notice! Điều 3", "notice! chương trình kỳ họp"}},
-		"a failed vote that is repeated": {func(s *meetingScript) {
-			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0001111")
-			s.mustExecute(chairman, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"})
-			s.cast("fee", "again", "0000111")
-		}, []string{"minutes: Không thông qua", "minutes: biểu quyết lại", "minutes: (vòng 2)", "notice: Thông qua: 4/7", "notice! Không thông qua"}},
+			},
+			[]string{
+				"protocols: Ban kiểm phiếu: đồng chí Lê Văn D.",
+				"protocols: Số người cần bầu: 2",
+				"protocols: Trúng cử: Ông Giáp; còn thiếu 1 người.",
+				"protocols: (vòng 2)",
+				"protocols: Lê Văn E.",
+				"protocols: Số người cần bầu: 1. Số phiếu thu được: 6.",
+				"protocols: Số phiếu hợp lệ: 5. Số phiếu không hợp lệ: 1. Có mặt không tham gia: 1.\n",
+				"protocols: Trúng cử: Ông Giáp, Ông Bính.",
+				"protocols: Xác nhận của Ban kiểm phiếu",
+				"protocols: Lê Văn D.",
+				"minutes: Bầu cử (vòng 2)",
+				"minutes: không hợp lệ 01",
+				"minutes! biểu quyết lại",
+				"notice: Bầu cử: “Bầu tổ thẩm định”. Trúng cử: Ông Giáp, Ông Bính.",
+				"notice! Bà Ất",
+			},
+		},
+		"an amended draft that is replaced after its adoption": {
+			func(s *meetingScript) {
+				s.open(sevenMembers...)
+				for _, p := range []meeting.VotePlan{
+					planOfKind(meeting.Amendment, "Bỏ Điều 3", "d"),
+					planOfKind(meeting.Adoption, "Thông qua toàn văn", "d"),
+					planOfKind(meeting.Procedural, "Thông qua chương trình kỳ họp", ""),
+				} {
+					if err := s.uploadDraft("d", "Dự thảo về phí"); err != nil {
+						s.t.Fatal(err)
+					}
+					s.mustExecute(secretary, prepare(meeting.VoteID(p.Kind), p))
+					s.cast("fee", meeting.VoteID(p.Kind), "0000011")
+				}
+			},
+			[]string{
+				"minutes: sửa đổi dự thảo: “Bỏ Điều 3”. Văn bản được biểu quyết: “Dự thảo về phí”, bản 1.",
+				"minutes: bản 2.",
+				"minutes! bản 3",
+				"minutes: chương trình kỳ họp",
+				"protocols: phí”, bản 1.",
+				"protocols: phí”, bản 2.",
+				"notice: phí”, bản 2. Thông qua: 5/7",
+				"notice! Điều 3",
+				"notice! chương trình kỳ họp",
+			},
+		},
+		"a failed vote that is repeated": {
+			func(s *meetingScript) {
+				s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0001111")
+				s.mustExecute(chairman, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"})
+				s.cast("fee", "again", "0000111")
+			},
+			[]string{
+				"minutes: Không thông qua",
+				"minutes: biểu quyết lại",
+				"minutes: (vòng 2)",
+				"notice: Thông qua: 4/7",
+				"notice! Không thông qua",
+			},
+		},
 		"an annulled result": {func(s *meetingScript) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000111")
 			s.mustExecute(chairman, meeting.AnnulVote{Item: "fee", Vote: "v", Reason: "Sai số liệu"})
@@ -102,12 +148,23 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 	s.mustExecute(secretary, meeting.SetAudience{ID: "fee", Restricted: true, Audience: sevenMembers})
 	data := s.data()
 	for item, text := range map[meeting.ItemID]string{"fee": "Việc kín", "road": "Lập dự toán.", "": "Việc chung"} {
-		data.Tasks = append(data.Tasks, task.Task{ID: "t" + task.ID(item), Description: text, Due: "2026-12-15", Source: task.Source{Item: item},
-			Assignee: task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"}, Helpers: []task.Party{{Name: "Trần Thị An"}}})
+		data.Tasks = append(data.Tasks, task.Task{
+			ID:          "t" + task.ID(item),
+			Description: text,
+			Due:         "2026-12-15",
+			Source:      task.Source{Item: item},
+			Assignee:    task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"},
+			Helpers:     []task.Party{{Name: "Trần Thị An"}},
+		})
 	}
-	itemByText := map[string]meeting.ItemID{"(nội dung 1 của chương trình)": "fee", "Kết luận kín": "fee", "Việc kín": "fee", "Việc chung": "",
+	itemByText := map[string]meeting.ItemID{
+		"(nội dung 1 của chương trình)": "fee",
+		"Kết luận kín":                  "fee",
+		"Việc kín":                      "fee",
+		"Việc chung":                    "",
 		"1. Đường liên thôn (nội dung 2 của chương trình)":                                                     "",
-		"- Lập dự toán. Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Trần Thị An. Thời hạn: ngày 15/12/2026.": ""}
+		"- Lập dự toán. Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Trần Thị An. Thời hạn: ngày 15/12/2026.": "",
+	}
 	for _, data.Item = range []meeting.ItemID{"", "fee"} {
 		doc, err := data.ConclusionNotice()
 		if err != nil {
@@ -184,7 +241,12 @@ func TestNoticeHasNoSectionForAParentWithNothingOfItsOwn(t *testing.T) {
 	s := newCommune(t)
 	s.mustExecute(secretary, meeting.AddItem{ID: "group", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Các báo cáo"}})
 	for _, id := range []meeting.ItemID{"first", "second"} {
-		s.mustExecute(secretary, meeting.AddItem{ID: id, Parent: "group", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+		s.mustExecute(secretary, meeting.AddItem{
+			ID:      id,
+			Parent:  "group",
+			Type:    meeting.ItemReport,
+			Details: meeting.ItemDetails{Title: "Báo cáo"},
+		})
 	}
 	s.open(sevenMembers...).mustExecute(chairman, setItem("first", meeting.Running))
 	s.conclude("first", "Thống nhất báo cáo.", true)

@@ -24,8 +24,14 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 		return decree30.Document{}, ErrNotHeld
 	}
 	last := sittings[len(sittings)-1]
-	out := decree30.Document{Title: "Biên bản " + m.Title, Author: s.Room, Created: s.documentTime(), FontSize: 13,
-		Kind: "BIÊN BẢN", Subject: []string{m.Title}}
+	out := decree30.Document{
+		Title:    "Biên bản " + m.Title,
+		Author:   s.Room,
+		Created:  s.documentTime(),
+		FontSize: 13,
+		Kind:     "BIÊN BẢN",
+		Subject:  []string{m.Title},
+	}
 	out.Head.Draft = s.hasUnapprovedConclusion()
 	out.Left, out.Right = s.minutesSignatures(last.Secretary, s.signingChair(last))
 	out.Body = append(s.headerBlocks(sittings), decree30.Heading{Text: "I. THÀNH PHẦN THAM DỰ", Level: 1})
@@ -96,12 +102,17 @@ func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Blo
 		out = append(out, decree30.LabeledParagraph("Thời gian bắt đầu", s.formatDateTime(sittings[0].Started)+"."))
 	} else {
 		for _, x := range sittings {
-			out = append(out, decree30.LabeledParagraph(fmt.Sprint("Buổi ", x.Number), "từ "+s.formatDateTime(x.Started)+" đến "+s.formatEnd(x.Started, x.Ended)+"."))
+			out = append(out, decree30.LabeledParagraph(
+				fmt.Sprint("Buổi ", x.Number),
+				"từ "+s.formatDateTime(x.Started)+" đến "+s.formatEnd(x.Started, x.Ended)+".",
+			))
 		}
 	}
 	out = append(out,
 		labeledValuePerSittingBlock("Địa điểm", sittings, func(x record.Sitting) string { return x.Place }),
-		labeledValuePerSittingBlock("Chủ tọa", sittings, func(x record.Sitting) string { return capitalize(s.joinPeople(x.Chairs, "; sau đó: ")) }))
+		labeledValuePerSittingBlock("Chủ tọa", sittings, func(x record.Sitting) string {
+			return capitalize(s.joinPeople(x.Chairs, "; sau đó: "))
+		}))
 	if !slices.ContainsFunc(sittings, func(x record.Sitting) bool { return s.secretaryOf(x).Person != "" }) {
 		return out
 	}
@@ -138,15 +149,30 @@ func (s MeetingData) joinPeople(people []record.Person, separator string) string
 func (s MeetingData) proceedingsBlocks() []decree30.Block {
 	var agenda, items []decree30.Block
 	for _, item := range s.Meeting.Items {
-		agenda = append(agenda, agendaLine(record.PlannedItem{ID: item.ID, Number: item.Number, Title: item.Title, Unit: item.Unit, Restricted: item.Restricted}))
+		agenda = append(agenda, agendaLine(record.PlannedItem{
+			ID:         item.ID,
+			Number:     item.Number,
+			Title:      item.Title,
+			Unit:       item.Unit,
+			Restricted: item.Restricted,
+		}))
 		items = append(items, s.itemPart(item))
 	}
 	if len(s.Meeting.Notes) > 0 { // without a heading they would read as part of the last item
-		items = append(items, decree30.BlockGroup{ID: "other notes", Blocks: []decree30.Block{decree30.Heading{Text: "Ghi nhận khác", Level: 2}}})
+		items = append(items, decree30.BlockGroup{
+			ID:     "other notes",
+			Blocks: []decree30.Block{decree30.Heading{Text: "Ghi nhận khác", Level: 2}},
+		})
 		items = append(items, s.entryBlocks(s.Meeting.Notes)...)
 	}
-	return append([]decree30.Block{decree30.Heading{Text: "II. CHƯƠNG TRÌNH", Level: 1}, decree30.BlockGroup{ID: "programme", Blocks: orBlankLines(agenda)},
-		decree30.Heading{Text: "III. NỘI DUNG", Level: 1}}, items...)
+	return append(
+		[]decree30.Block{
+			decree30.Heading{Text: "II. CHƯƠNG TRÌNH", Level: 1},
+			decree30.BlockGroup{ID: "programme", Blocks: orBlankLines(agenda)},
+			decree30.Heading{Text: "III. NỘI DUNG", Level: 1},
+		},
+		items...,
+	)
 }
 
 // agendaLine lists an item with the unit that prepared it. A restricted item has no title.

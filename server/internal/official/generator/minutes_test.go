@@ -17,9 +17,16 @@ var update = flag.Bool("update", false, "rewrite the golden texts")
 
 func TestDocumentsMatchGoldenFiles(t *testing.T) {
 	s := sampleMeeting(t)
-	for name, write := range map[string]func() (decree30.Document, error){"minutes": s.Minutes, "notice": s.ConclusionNotice, "resolution": firstResolution(s), "invitation": s.Invitation,
-		"statistics": sampleStatisticsReport, "request": sampleConsultation(t).OpinionRequest,
-		"opinions": sampleConsultation(t).OpinionSummary, "answer": func() (decree30.Document, error) { return sampleAnswerForm(t) }} {
+	for name, write := range map[string]func() (decree30.Document, error){
+		"minutes":    s.Minutes,
+		"notice":     s.ConclusionNotice,
+		"resolution": firstResolution(s),
+		"invitation": s.Invitation,
+		"statistics": sampleStatisticsReport,
+		"request":    sampleConsultation(t).OpinionRequest,
+		"opinions":   sampleConsultation(t).OpinionSummary,
+		"answer":     func() (decree30.Document, error) { return sampleAnswerForm(t) },
+	} {
 		t.Run(name, func(t *testing.T) {
 			paper, err := write()
 			if err != nil {
@@ -31,7 +38,11 @@ func TestDocumentsMatchGoldenFiles(t *testing.T) {
 			}
 			if dir := os.Getenv("PHONGHOP_PAPERS"); dir != "" {
 				var pdf bytes.Buffer
-				err := errors.Join(paper.PDF(&pdf), os.WriteFile(filepath.Join(dir, name+".pdf"), pdf.Bytes(), 0o600), os.WriteFile(filepath.Join(dir, name+".docx"), docx.Bytes(), 0o600))
+				err := errors.Join(
+					paper.PDF(&pdf),
+					os.WriteFile(filepath.Join(dir, name+".pdf"), pdf.Bytes(), 0o600),
+					os.WriteFile(filepath.Join(dir, name+".docx"), docx.Bytes(), 0o600),
+				)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -72,14 +83,32 @@ func TestARestrictedItemHasItsOwnMinutes(t *testing.T) {
 	}
 	s.Item = "c"
 	own := words()
-	if !strings.Contains(own, "3. Công tác nhân sự") || !strings.Contains(own, "Trần Thị An") || strings.Contains(own, "Lê Quốc Bình") || strings.Contains(own, "Dự toán") {
+	if !strings.Contains(own, "3. Công tác nhân sự") ||
+		!strings.Contains(own, "Trần Thị An") ||
+		strings.Contains(own, "Lê Quốc Bình") ||
+		strings.Contains(own, "Dự toán") {
 		t.Errorf("the minutes of the item are\n%s", own)
 	}
 }
 
 func TestNumbersInWords(t *testing.T) {
-	for n, want := range map[int]string{0: "không", 5: "năm", 10: "mười", 15: "mười lăm", 19: "mười chín", 20: "hai mươi", 21: "hai mươi mốt", 55: "năm mươi lăm", 101: "một trăm linh một",
-		105: "một trăm linh năm", 110: "một trăm mười", 500: "năm trăm", 1000: "một nghìn", 1005: "một nghìn không trăm linh năm", 12345: "mười hai nghìn ba trăm bốn mươi lăm"} {
+	for n, want := range map[int]string{
+		0:     "không",
+		5:     "năm",
+		10:    "mười",
+		15:    "mười lăm",
+		19:    "mười chín",
+		20:    "hai mươi",
+		21:    "hai mươi mốt",
+		55:    "năm mươi lăm",
+		101:   "một trăm linh một",
+		105:   "một trăm linh năm",
+		110:   "một trăm mười",
+		500:   "năm trăm",
+		1000:  "một nghìn",
+		1005:  "một nghìn không trăm linh năm",
+		12345: "mười hai nghìn ba trăm bốn mươi lăm",
+	} {
 		if got := numberInWords(n); got != want {
 			t.Errorf("%d is %q, want %q", n, got, want)
 		}

@@ -29,8 +29,14 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	if len(chairs) == 1 {
 		subject = "Kết luận của " + s.nameWithHonorific(m.Sittings[len(m.Sittings)-1].LastChair())
 	}
-	out := decree30.Document{Title: "Thông báo kết luận " + m.Title, Author: s.Room, Created: s.documentTime(),
-		Kind: "THÔNG BÁO", Subject: []string{subject, "tại " + titleAsNoun(m.Title)}, Body: s.noticeBody()}
+	out := decree30.Document{
+		Title:   "Thông báo kết luận " + m.Title,
+		Author:  s.Room,
+		Created: s.documentTime(),
+		Kind:    "THÔNG BÁO",
+		Subject: []string{subject, "tại " + titleAsNoun(m.Title)},
+		Body:    s.noticeBody(),
+	}
 	out.Head.Draft = s.hasUnapprovedConclusion()
 	return s.issue(official.Notice, out, time.Time{}), nil
 }
@@ -56,12 +62,15 @@ func (s MeetingData) noticeBody() []decree30.Block {
 		text := s.noticeIntroText(sitting)
 		before := sittings[i]
 		if sitting.Place == before.Place && s.joinPeople(chairsOf(sitting), "") == s.joinPeople(chairsOf(before), "") {
-			text = fmt.Sprintf("Buổi %d họp %s%s.", sitting.Number, datefmt.LongDate(sitting.Started.In(s.Zone)), s.noticeAttendanceText(sitting))
+			text = fmt.Sprintf("Buổi %d họp %s%s.",
+				sitting.Number, datefmt.LongDate(sitting.Started.In(s.Zone)), s.noticeAttendanceText(sitting))
 		}
 		out = append(out, paragraphPart(fmt.Sprint("sitting ", sitting.Number), text))
 	}
 	number := strconv.Itoa
-	if slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool { return !i.Restricted && numberedLine.MatchString(i.Conclusion.Text) }) {
+	if slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
+		return !i.Restricted && numberedLine.MatchString(i.Conclusion.Text)
+	}) {
 		number = romanNumeral
 	}
 	var parts []decree30.Block
@@ -70,7 +79,10 @@ func (s MeetingData) noticeBody() []decree30.Block {
 			if s.Item == "" { // the agenda's numbers would have gaps, because many items have no conclusion
 				heading = number(len(parts)+1) + ". " + heading
 			}
-			parts = append(parts, decree30.BlockGroup{ID: id, Blocks: append([]decree30.Block{decree30.Heading{Text: heading, Level: 1}}, blocks...)})
+			parts = append(parts, decree30.BlockGroup{
+				ID:     id,
+				Blocks: append([]decree30.Block{decree30.Heading{Text: heading, Level: 1}}, blocks...),
+			})
 		}
 	}
 	for _, item := range s.Meeting.Items {

@@ -59,8 +59,14 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 		return ErrNoOpinion
 	}
 	const kind = "PHIẾU LẤY Ý KIẾN"
-	d := typeset.New(typeset.Options{Title: kind, Author: o.Issuer, Subject: typeset.Sanitize(truncate(o.Voting.Plan.Question)), Date: o.Voting.Opened.In(o.Zone),
-		BodySize: 13, Unnumbered: true})
+	d := typeset.New(typeset.Options{
+		Title:      kind,
+		Author:     o.Issuer,
+		Subject:    typeset.Sanitize(truncate(o.Voting.Plan.Question)),
+		Date:       o.Voting.Opened.In(o.Zone),
+		BodySize:   13,
+		Unnumbered: true,
+	})
 	for i, who := range all {
 		if i > 0 {
 			d.NewPage()
@@ -175,12 +181,19 @@ func (o WrittenOpinionReport) drawSignature(d *typeset.Doc, who meeting.PersonID
 		if o.Voting.Entered.Has(who) {
 			how = "thư ký ghi vào"
 		}
-		d.Paragraph("Ý kiến được "+how+" hệ thống phòng họp lúc "+datefmt.LongTimeAndDate(at.In(o.Zone))+".", typeset.ParagraphStyle{Style: "I", Indent: 12.7})
+		d.Paragraph(
+			"Ý kiến được "+how+" hệ thống phòng họp lúc "+datefmt.LongTimeAndDate(at.In(o.Zone))+".",
+			typeset.ParagraphStyle{Style: "I", Indent: 12.7},
+		)
 		at = at.In(o.Zone)
 	}
 	d.AddVerticalSpace(2)
 	d.DrawPlaceAndDate(o.Letterhead.Place, at)
-	d.DrawSignatureOnRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)", Name: typeset.Sanitize(o.name(who))})
+	d.DrawSignatureOnRight(typeset.Signature{
+		Lines: []string{"NGƯỜI CHO Ý KIẾN"},
+		Note:  "(Ký, ghi rõ họ tên)",
+		Name:  typeset.Sanitize(o.name(who)),
+	})
 }
 
 // Summary writes the table of all opinions. It returns ErrNoResult before the vote is counted.
@@ -193,12 +206,28 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	}
 	const kind = "BẢNG TỔNG HỢP Ý KIẾN"
 	day := o.Voting.Closed.In(o.Zone)
-	d := typeset.New(typeset.Options{Title: kind, Author: o.Issuer, Subject: typeset.Sanitize(truncate(o.Voting.Plan.Question)), Date: day, BodySize: 13, Landscape: true,
-		Margins: [4]float64{20, 18, 18, 25}})
-	d.DrawLetterhead(typeset.Letterhead{Superior: o.Letterhead.Superior, Issuer: o.Letterhead.Name, Symbol: "/BTH", Place: o.Letterhead.Place, Date: day})
+	d := typeset.New(typeset.Options{
+		Title:     kind,
+		Author:    o.Issuer,
+		Subject:   typeset.Sanitize(truncate(o.Voting.Plan.Question)),
+		Date:      day,
+		BodySize:  13,
+		Landscape: true,
+		Margins:   [4]float64{20, 18, 18, 25},
+	})
+	d.DrawLetterhead(typeset.Letterhead{
+		Superior: o.Letterhead.Superior,
+		Issuer:   o.Letterhead.Name,
+		Symbol:   "/BTH",
+		Place:    o.Letterhead.Place,
+		Date:     day,
+	})
 	d.Title(kind, typeset.Sanitize(o.Voting.Plan.Question))
 	o.drawSubject(d)
-	d.Text("Gửi lấy ý kiến: " + datefmt.LongTimeAndDate(o.Voting.Opened.In(o.Zone)) + ". Kết thúc: " + datefmt.LongTimeAndDate(o.Voting.Closed.In(o.Zone)) + ".")
+	d.Text(
+		"Gửi lấy ý kiến: " + datefmt.LongTimeAndDate(o.Voting.Opened.In(o.Zone)) + ". Kết thúc: " +
+			datefmt.LongTimeAndDate(o.Voting.Closed.In(o.Zone)) + ".",
+	)
 	d.Text(o.countsSentence())
 	d.Paragraph(typeset.Sanitize(o.resultSentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
 	d.Text(typeset.Sanitize(o.translatePhrase(o.Result.Rule.SourcePhrase())) + ".")
@@ -208,7 +237,10 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	if o.Voting.Choices.Len() > 0 {
 		o.drawTable(d)
 	}
-	d.DrawTwoSignatures(typeset.Signature{Lines: []string{"NGƯỜI TỔNG HỢP"}, Name: typeset.Sanitize(o.Secretary.Name)}, typeset.Signature{Lines: []string{"CHỦ TỌA"}, Name: typeset.Sanitize(o.Presiding.Name)})
+	d.DrawTwoSignatures(
+		typeset.Signature{Lines: []string{"NGƯỜI TỔNG HỢP"}, Name: typeset.Sanitize(o.Secretary.Name)},
+		typeset.Signature{Lines: []string{"CHỦ TỌA"}, Name: typeset.Sanitize(o.Presiding.Name)},
+	)
 	if err := d.Write(w); err != nil {
 		return fmt.Errorf("opinion summary: %w", err)
 	}
@@ -245,9 +277,25 @@ func (o WrittenOpinionReport) drawTable(d *typeset.Doc) {
 			when = datefmt.Stamp(at.In(o.Zone))
 		}
 		p := o.People[who]
-		rows[i] = typeset.Row{Cells: []string{strconv.Itoa(i + 1), typeset.Sanitize(o.name(who)), typeset.Sanitize(p.FullPosition()), typeset.Sanitize(choice), typeset.Sanitize(remark), when, ""}}
+		rows[i] = typeset.Row{
+			Cells: []string{
+				strconv.Itoa(i + 1),
+				typeset.Sanitize(o.name(who)),
+				typeset.Sanitize(p.FullPosition()),
+				typeset.Sanitize(choice),
+				typeset.Sanitize(remark),
+				when,
+				"",
+			},
+		}
 	}
-	d.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{{Title: "STT", Width: 12, Align: "C"}, {Title: "Họ và tên", Width: 40},
-		{Title: "Chức vụ, đơn vị", Width: 46}, {Title: "Ý kiến", Width: 28}, {Title: "Lý do, nội dung ý kiến", Width: 72}, {Title: "Thời điểm", Width: 24},
-		{Title: "Tiếp thu, giải trình", Width: 40}}}, rows)
+	d.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{
+		{Title: "STT", Width: 12, Align: "C"},
+		{Title: "Họ và tên", Width: 40},
+		{Title: "Chức vụ, đơn vị", Width: 46},
+		{Title: "Ý kiến", Width: 28},
+		{Title: "Lý do, nội dung ý kiến", Width: 72},
+		{Title: "Thời điểm", Width: 24},
+		{Title: "Tiếp thu, giải trình", Width: 40},
+	}}, rows)
 }

@@ -20,8 +20,12 @@ func (s MeetingData) OpinionRequest() (decree30.Document, error) {
 		return decree30.Document{}, ErrNotHeld
 	}
 	addressee := s.terms("Các thành viên ") + cmp.Or(s.Office.Org.Bodies[c.Body].Name, "được lấy ý kiến")
-	out := decree30.Document{Title: "Lấy ý kiến: " + s.Meeting.Title, Author: s.Room, Created: c.Sent.In(s.Zone),
-		Subject: []string{"V/v lấy ý kiến: " + capitalize(subjectPrefix.ReplaceAllString(s.Meeting.Title, ""))}}
+	out := decree30.Document{
+		Title:   "Lấy ý kiến: " + s.Meeting.Title,
+		Author:  s.Room,
+		Created: c.Sent.In(s.Zone),
+		Subject: []string{"V/v lấy ý kiến: " + capitalize(subjectPrefix.ReplaceAllString(s.Meeting.Title, ""))},
+	}
 	out.Body = slices.Concat([]decree30.Block{decree30.Text{Center: true, Runs: []decree30.Run{{Text: "Kính gửi: " + addressee + "."}}}},
 		decree30.Paragraphs(c.Note), decree30.Paragraphs(s.terms("Đề nghị các thành viên cho ý kiến về nội dung sau:")))
 	for n, v := range c.Questions {

@@ -114,7 +114,11 @@ func TestTheSummaryNamesWhoHasNotAnswered(t *testing.T) {
 func TestOpinionDocumentsRefuseOtherVotes(t *testing.T) {
 	o := sampleOpinion(t)
 	o.Voting.Plan.InAdvance = false
-	for name, err := range map[string]error{"form": o.Form(&bytes.Buffer{}, "p00"), "forms": o.Forms(&bytes.Buffer{}), "summary": o.Summary(&bytes.Buffer{})} {
+	for name, err := range map[string]error{
+		"form":    o.Form(&bytes.Buffer{}, "p00"),
+		"forms":   o.Forms(&bytes.Buffer{}),
+		"summary": o.Summary(&bytes.Buffer{}),
+	} {
 		if !errors.Is(err, ErrNoOpinion) {
 			t.Errorf("%s of a vote: %v", name, err)
 		}

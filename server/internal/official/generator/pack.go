@@ -36,11 +36,17 @@ func (s MeetingData) PackCover(w io.Writer, entries []PackEntry, madeBy string, 
 		d.Paragraph(typeset.Sanitize(line), typeset.ParagraphStyle{Align: "C"})
 	}
 	d.AddVerticalSpace(max(10, d.RemainingHeight()-30))
-	d.Paragraph(typeset.Sanitize(fmt.Sprintf("%s xuất tập tài liệu này lúc %s. Tài liệu có thể được thay sau thời điểm đó. "+
-		"Đây là bản sao để đọc, không mang chữ ký số của bản gốc.", madeBy, s.formatDateTime(at))), typeset.ParagraphStyle{Size: 11, Style: "I", Align: "C"})
+	d.Paragraph(
+		typeset.Sanitize(fmt.Sprintf("%s xuất tập tài liệu này lúc %s. Tài liệu có thể được thay sau thời điểm đó. "+
+			"Đây là bản sao để đọc, không mang chữ ký số của bản gốc.", madeBy, s.formatDateTime(at))),
+		typeset.ParagraphStyle{Size: 11, Style: "I", Align: "C"},
+	)
 	d.NewPage()
 	d.Title("CHƯƠNG TRÌNH VÀ TÀI LIỆU")
-	d.Paragraph("Chân mỗi trang ghi số hiệu tài liệu và số trang, đúng như số trang trên màn hình.", typeset.ParagraphStyle{Size: 12, Style: "I", Align: "C", After: 5})
+	d.Paragraph(
+		"Chân mỗi trang ghi số hiệu tài liệu và số trang, đúng như số trang trên màn hình.",
+		typeset.ParagraphStyle{Size: 12, Style: "I", Align: "C", After: 5},
+	)
 	places := make([]typeset.Anchor, len(entries))
 	for i, e := range entries {
 		text := typeset.Sanitize(e.Title)
@@ -114,15 +120,37 @@ func (s MeetingData) drawAttendanceSheet(d *typeset.Doc) {
 	for _, isMember := range []bool{true, false} {
 		for _, p := range s.Meeting.People {
 			if p.Member == isMember {
-				rows = append(rows, typeset.Row{Cells: []string{strconv.Itoa(len(rows) + 1), typeset.Sanitize(p.Name), typeset.Sanitize(p.FullPosition()), map[bool]string{true: "x"}[p.Member], "", ""}})
+				rows = append(rows, typeset.Row{
+					Cells: []string{
+						strconv.Itoa(len(rows) + 1),
+						typeset.Sanitize(p.Name),
+						typeset.Sanitize(p.FullPosition()),
+						map[bool]string{true: "x"}[p.Member],
+						"",
+						"",
+					},
+				})
 			}
 		}
 	}
 	for range spareRows {
 		rows = append(rows, typeset.Row{Cells: []string{strconv.Itoa(len(rows) + 1), "", "", "", "", ""}})
 	}
-	d.DrawTable(typeset.Table{PlainHeader: true, MinRowHeight: handwritingRowHeight, Columns: []typeset.Column{{Title: "STT", Width: 12, Align: "C"}, {Title: "Họ và tên", Width: 44},
-		{Title: "Chức vụ", Width: 42}, {Title: "Thành viên", Width: 16, Align: "C"}, {Title: "Giờ đến", Width: 16}, {Title: "Ký tên", Width: 32}}}, rows)
+	d.DrawTable(
+		typeset.Table{
+			PlainHeader:  true,
+			MinRowHeight: handwritingRowHeight,
+			Columns: []typeset.Column{
+				{Title: "STT", Width: 12, Align: "C"},
+				{Title: "Họ và tên", Width: 44},
+				{Title: "Chức vụ", Width: 42},
+				{Title: "Thành viên", Width: 16, Align: "C"},
+				{Title: "Giờ đến", Width: 16},
+				{Title: "Ký tên", Width: 32},
+			},
+		},
+		rows,
+	)
 	drawBlankSignatures(d)
 }
 
@@ -152,7 +180,10 @@ func (s MeetingData) drawBallot(d *typeset.Doc, v PaperVote) {
 	p := v.Plan.Poll
 	d.Section("Nội dung "+typeset.Sanitize(v.ItemNumber), -1)
 	drawQuestion(d, v.Plan.Question)
-	instruction := map[poll.Method]string{poll.ChooseMany: fmt.Sprintf("Đánh dấu X vào nhiều nhất %d ô.", p.MaxChoices), poll.Grade: "Ở mỗi dòng, đánh dấu X vào một ô."}[p.Method]
+	instruction := map[poll.Method]string{
+		poll.ChooseMany: fmt.Sprintf("Đánh dấu X vào nhiều nhất %d ô.", p.MaxChoices),
+		poll.Grade:      "Ở mỗi dòng, đánh dấu X vào một ô.",
+	}[p.Method]
 	d.Text("__" + cmp.Or(instruction, "Đánh dấu X vào một ô.") + "__")
 	s.drawOptionTable(d, v.Plan, "Đánh dấu")
 	if p.Mode == poll.Secret {
@@ -207,6 +238,14 @@ func (s MeetingData) DossierIndex(fileCode string, rows [][]string, at time.Time
 	if len(head.Issuer) == 0 { // the package names the same creator
 		head.Issuer = []string{strings.ToUpper(s.Issuer())}
 	}
-	return decree30.Document{Title: "Mục lục văn bản " + fileCode, Author: s.Room, Created: at.In(s.Zone), FontSize: 13, Head: head,
-		Kind: "MỤC LỤC VĂN BẢN", Subject: []string{s.Meeting.Title, "Mã hồ sơ: " + fileCode}, Body: []decree30.Block{table}}
+	return decree30.Document{
+		Title:    "Mục lục văn bản " + fileCode,
+		Author:   s.Room,
+		Created:  at.In(s.Zone),
+		FontSize: 13,
+		Head:     head,
+		Kind:     "MỤC LỤC VĂN BẢN",
+		Subject:  []string{s.Meeting.Title, "Mã hồ sơ: " + fileCode},
+		Body:     []decree30.Block{table},
+	}
 }

@@ -20,7 +20,10 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 		out.ID = fmt.Sprint("present ", sitting.Number)
 	}
 	if len(s.Meeting.Sittings) > 1 {
-		out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "sitting", Blocks: []decree30.Block{decree30.Heading{Text: fmt.Sprint("Buổi ", sitting.Number), Level: 2}}})
+		out.Blocks = append(out.Blocks, decree30.BlockGroup{
+			ID:     "sitting",
+			Blocks: []decree30.Block{decree30.Heading{Text: fmt.Sprint("Buổi ", sitting.Number), Level: 2}},
+		})
 	}
 	members, absent, standIns, others := s.attendeeLists(sitting)
 	count := fmt.Sprintf("%d/%d", sitting.MembersAttending, sitting.MemberCount)
@@ -49,7 +52,8 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 			if n == 0 {
 				out.Blocks = append(out.Blocks, decree30.Heading{Text: list.title, Level: 2})
 			}
-			out.Blocks = append(out.Blocks, paragraphPart(line.id, fmt.Sprintf("%d. %s%s", n+1, line.text, listPunctuation(n, len(list.entries)))))
+			out.Blocks = append(out.Blocks, paragraphPart(line.id, fmt.Sprintf("%d. %s%s",
+				n+1, line.text, listPunctuation(n, len(list.entries)))))
 		}
 	}
 	return out

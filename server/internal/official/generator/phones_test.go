@@ -16,7 +16,13 @@ func TestContactList(t *testing.T) {
 	m := sampleScript(t).state
 	m.RSVPs["chi"] = meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Hoàng Thay", Position: "Phó Giám đốc"}
 	var file bytes.Buffer
-	err := ContactList{Meeting: m, Contacts: map[meeting.PersonID]roster.Contact{"an": {Phone: "0912345678"}, "chi": {Phone: "+84912345678", Mail: "chi@hailam.gov.vn"}}}.XLSX(&file)
+	err := ContactList{
+		Meeting: m,
+		Contacts: map[meeting.PersonID]roster.Contact{
+			"an":  {Phone: "0912345678"},
+			"chi": {Phone: "+84912345678", Mail: "chi@hailam.gov.vn"},
+		},
+	}.XLSX(&file)
 	if err != nil {
 		t.Fatal(err)
 	}

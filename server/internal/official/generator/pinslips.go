@@ -40,7 +40,14 @@ func (s PINSlips) PDF(w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("slips: %w", err)
 	}
-	d := typeset.New(typeset.Options{Title: "Phiếu mã PIN", Author: typeset.Sanitize(s.Room), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
+	d := typeset.New(typeset.Options{
+		Title:      "Phiếu mã PIN",
+		Author:     typeset.Sanitize(s.Room),
+		Date:       s.Date,
+		Sans:       true,
+		Unnumbered: true,
+		Margins:    [4]float64{10, 10, 10, 10},
+	})
 	d.RegisterImage("join", code)
 	for n, p := range s.People {
 		at := n % (slipColumns * slipRows)
@@ -111,7 +118,13 @@ func (s PINSlips) InstructionsPDF(w io.Writer) error {
 		return fmt.Errorf("instructions: %w", err)
 	}
 	const title, codeSide = "Hướng dẫn kết nối", 100.0
-	d := typeset.New(typeset.Options{Title: title, Author: typeset.Sanitize(s.Room), Date: s.Date, Sans: true, BodySize: 16})
+	d := typeset.New(typeset.Options{
+		Title:    title,
+		Author:   typeset.Sanitize(s.Room),
+		Date:     s.Date,
+		Sans:     true,
+		BodySize: 16,
+	})
 	d.Paragraph(title, typeset.ParagraphStyle{Size: 26, Style: "B", Align: "C"})
 	d.Paragraph(typeset.Sanitize(s.Room), typeset.ParagraphStyle{Align: "C", After: 10})
 	for _, step := range s.steps() {
@@ -123,5 +136,10 @@ func (s PINSlips) InstructionsPDF(w io.Writer) error {
 }
 
 func (s PINSlips) steps() []string {
-	return []string{"1. Nối vào mạng của phòng họp.", "2. Quét mã QR, hoặc mở https://" + s.Address, "3. Chọn tên, nhập mã PIN.", "Mã phòng họp: " + s.Code}
+	return []string{
+		"1. Nối vào mạng của phòng họp.",
+		"2. Quét mã QR, hoặc mở https://" + s.Address,
+		"3. Chọn tên, nhập mã PIN.",
+		"Mã phòng họp: " + s.Code,
+	}
 }

@@ -38,7 +38,10 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: s.conclusionBlocks(item.Conclusion)})
 	last := indexOfPostponementOrWithdrawal(item)
 	if last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
-		out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "outcome sitting", Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)}})
+		out.Blocks = append(out.Blocks, decree30.BlockGroup{
+			ID:     "outcome sitting",
+			Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)},
+		})
 	}
 	if text := s.outcomeText(item); text != "" {
 		out.Blocks = append(out.Blocks, paragraphPart("outcome", text))
@@ -199,10 +202,12 @@ func punctuate(text string) string {
 func (s MeetingData) questionText(q record.Question) string {
 	text := fmt.Sprintf("- %s chất vấn %s: “%s”.", s.capitalizedNameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
 	if q.ArrivedEarly {
-		text = fmt.Sprintf("- %s gửi trước chất vấn đối với %s: “%s”.", s.capitalizedNameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
+		text = fmt.Sprintf("- %s gửi trước chất vấn đối với %s: “%s”.",
+			s.capitalizedNameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
 	}
 	if q.AskedEarlier {
-		text = fmt.Sprintf("- Chất vấn đã nêu trước buổi này của %s đối với %s: “%s”.", s.nameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
+		text = fmt.Sprintf("- Chất vấn đã nêu trước buổi này của %s đối với %s: “%s”.",
+			s.nameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
 	}
 	if q.ArrivedLate {
 		text += " Câu hỏi được ghi nhận sau phần thảo luận nội dung này."

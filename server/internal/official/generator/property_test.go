@@ -56,7 +56,10 @@ func (m *randomMeeting) step() {
 	chair := m.state.Presiding
 	item := pick[meeting.ItemID](m, "fee", "road", "staff")
 	person := m.anyMember()
-	switch pick(m, "item", "speech", "vote", "presence", "people", "chair", "item", "sitting", "question", "vote", "presence", "conclusion", "correction", "matter") {
+	switch pick(
+		m, "item", "speech", "vote", "presence", "people", "chair", "item", "sitting", "question", "vote", "presence",
+		"conclusion", "correction", "matter",
+	) {
 	case "matter":
 		m.holdElection()
 		m.debateDraft()
@@ -66,22 +69,32 @@ func (m *randomMeeting) step() {
 		m.openOrEndSitting()
 	case "presence":
 		people := []meeting.PersonID{person.Person, m.anyMember().Person}[:pick(m, 1, 2)]
-		_ = m.tryCommand(secretary, meeting.RecordPresence{People: people, As: pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone)})
+		_ = m.tryCommand(secretary, meeting.RecordPresence{
+			People: people,
+			As:     pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.AttendsByPhone),
+		})
 	case "people":
 		if person.Order > 2 {
 			person.Member = pick(m, true, true, false)
 			person.Position = pick(m, "Ủy viên", "Trưởng phòng")
-			_ = m.tryCommand(secretary, pick[meeting.Command](m, meeting.SetParticipant{Participant: person}, meeting.RemoveParticipant{Person: person.Person},
-				meeting.GiveRSVP{Person: person.Person, Reply: meeting.Absent, Reason: "private-reason"}))
+			_ = m.tryCommand(
+				secretary,
+				pick[meeting.Command](m, meeting.SetParticipant{Participant: person}, meeting.RemoveParticipant{Person: person.Person},
+					meeting.GiveRSVP{Person: person.Person, Reply: meeting.Absent, Reason: "private-reason"}),
+			)
 		}
 	case "chair":
 		if to := pick(m, chairman, deputy); to != chair && m.tryCommand(chair, meeting.PassChair{To: to}) == nil {
 			m.recordActivePerson(to)
 		}
 	case "item":
-		_ = m.tryCommand(chair, setItem(item, pick(m, meeting.Running, meeting.Running, meeting.Running, meeting.Done, meeting.Postponed, meeting.Withdrawn, meeting.Waiting)))
+		_ = m.tryCommand(chair, setItem(item, pick(
+			m, meeting.Running, meeting.Running, meeting.Running, meeting.Done, meeting.Postponed, meeting.Withdrawn,
+			meeting.Waiting,
+		)))
 	case "speech":
-		if m.state.Contents[m.state.Current].Floor.Speech.Person != person.Person && m.tryCommand(chair, meeting.GiveFloor{Item: m.state.Current, To: person.Person}) == nil {
+		if m.state.Contents[m.state.Current].Floor.Speech.Person != person.Person &&
+			m.tryCommand(chair, meeting.GiveFloor{Item: m.state.Current, To: person.Person}) == nil {
 			if m.state.IsPresent(person.Person) {
 				m.recordActivePerson(person.Person)
 			}
@@ -90,8 +103,13 @@ func (m *randomMeeting) step() {
 	case "question":
 		id := floor.QuestionID(m.uniqueText("question"))
 		to := m.anyMember().Person
-		_ = m.tryCommand(person.Person, meeting.AskQuestion{Item: m.state.ItemForQuestion(person.Person, to), Question: id, To: to, Text: string(id),
-			Sitting: len(m.state.Sittings)})
+		_ = m.tryCommand(person.Person, meeting.AskQuestion{
+			Item:     m.state.ItemForQuestion(person.Person, to),
+			Question: id,
+			To:       to,
+			Text:     string(id),
+			Sitting:  len(m.state.Sittings),
+		})
 		_ = m.tryCommand(pick(m, chair, guest), meeting.CallQuestion{Item: m.state.Current, Question: id})
 	case "vote":
 		m.holdVote(pick(m, item, m.state.Current, m.state.Current))
@@ -141,13 +159,20 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 				m.changeRoll(item)
 			}
 			ballot := poll.Ballot{Marks: []int{pick(m, 0, 0, 0, 1, -1)}} // -1 is refused, so that person does not vote
-			if m.tryCommand(who, meeting.CastVote{Item: item, Vote: id, Ballot: ballot}) == nil && !plan.InAdvance && !m.state.People[who].HasRole(meeting.Secretary) {
+			if m.tryCommand(who, meeting.CastVote{Item: item, Vote: id, Ballot: ballot}) == nil &&
+				!plan.InAdvance &&
+				!m.state.People[who].HasRole(meeting.Secretary) {
 				m.recordActivePerson(who)
 			}
 		}
 		m.mustExecute(chair, meeting.CloseVote{Item: item, Vote: id})
 	}
-	_ = m.tryCommand(chair, pick[meeting.Command](m, meeting.AnnounceVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id}, meeting.RemindInvited{}))
+	_ = m.tryCommand(chair, pick[meeting.Command](
+		m,
+		meeting.AnnounceVote{Item: item, Vote: id},
+		meeting.AnnounceVote{Item: item, Vote: id},
+		meeting.RemindInvited{},
+	))
 	_ = m.tryCommand(chair, meeting.CancelVote{Item: item, Vote: id, Reason: "Nhầm"})
 }
 
@@ -175,10 +200,16 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		m := &randomMeeting{meetingScript: newCommune(rt), rt: rt, reached: reached}
 		m.hasLenientRule = pick(m, false, true)
 		m.translate = func() func(string, ...any) string { return translate }
-		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{ID: "staff", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "restricted-title"},
-			Restricted: true, Audience: []meeting.PersonID{secretary, chairman, deputy, "m3"}})
+		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{
+			ID:         "staff",
+			Type:       meeting.ItemDecide,
+			Details:    meeting.ItemDetails{Title: "restricted-title"},
+			Restricted: true,
+			Audience:   []meeting.PersonID{secretary, chairman, deputy, "m3"},
+		})
 		m.mustExecute(secretary, meeting.ChangeItem{ID: "road", Type: meeting.ItemQuestions, Details: m.state.ItemDetails("road")})
-		m.add(meeting.Participant{Person: "office", Name: "Phan Văn Định", Order: 19, Roles: []meeting.Role{meeting.Secretary}}) // outranks the secretary who takes the notes
+		// outranks the secretary who takes the notes
+		m.add(meeting.Participant{Person: "office", Name: "Phan Văn Định", Order: 19, Roles: []meeting.Role{meeting.Secretary}})
 		m.at(24, 7, 50).checkIn(sevenMembers[pick(m, 0, 1, 4):]...)
 		m.openOrEndSitting()
 		for range pick(m, 60, 20, 100) {
@@ -203,7 +234,13 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		return true
 	}
 	seed := 0 // fixed seeds, so that the coverage does not depend on luck
-	for _, name := range []string{"recusal, lenient true", "recusal, lenient false", "annulled", "winner 2", "adopted, amended in version 1"} {
+	for _, name := range []string{
+		"recusal, lenient true",
+		"recusal, lenient false",
+		"annulled",
+		"winner 2",
+		"adopted, amended in version 1",
+	} {
 		for ; !reached[name]; seed++ {
 			rapid.Custom(play).Example(seed)
 			if seed == 200 {
@@ -217,7 +254,9 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 var (
 	sittingHeading = regexp.MustCompile(`(?m)^Buổi \d+$`)
 	attendingRatio = regexp.MustCompile(`(?:Thành viên dự họp: |Dự họp có )(\d+)/(\d+)`)
-	listHeading    = regexp.MustCompile(`(?m)^(Thành viên dự họp|Thành viên vắng mặt|Dự thay|Đại biểu mời và đại biểu khác): .*\n((?:\d+\. .*\n)*)`)
+	listHeading    = regexp.MustCompile(
+		`(?m)^(Thành viên dự họp|Thành viên vắng mặt|Dự thay|Đại biểu mời và đại biểu khác): .*\n((?:\d+\. .*\n)*)`,
+	)
 )
 
 // checkAttendance checks that all documents state the same attendance totals, and that the totals match the lists of
@@ -305,13 +344,21 @@ func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
 	s := newCommune(b).open(sevenMembers...)
 	for n := 0; len(s.events) < 20_000; n++ {
 		item := meeting.ItemID(fmt.Sprint("item", n))
-		s.mustExecute(secretary, meeting.AddItem{ID: item, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Báo cáo chuyên đề"}})
+		s.mustExecute(secretary, meeting.AddItem{
+			ID:      item,
+			Type:    meeting.ItemDecide,
+			Details: meeting.ItemDetails{Title: "Báo cáo chuyên đề"},
+		})
 		s.mustExecute(chairman, setItem(item, meeting.Running))
 		for i := range 50 {
 			who := sevenMembers[i%7]
 			s.mustExecute(who, meeting.RequestFloor{Item: item, Type: floor.NewPoint})
 			s.mustExecute(chairman, meeting.GiveFloor{Item: item, To: who})
-			s.mustExecute(secretary, meeting.TakeNote{Item: item, Note: secretariat.NoteID(fmt.Sprint("n", len(s.events))), Text: "Đề nghị làm rõ nguồn vốn"})
+			s.mustExecute(secretary, meeting.TakeNote{
+				Item: item,
+				Note: secretariat.NoteID(fmt.Sprint("n", len(s.events))),
+				Text: "Đề nghị làm rõ nguồn vốn",
+			})
 		}
 		s.vote(item, "v", meeting.TemplateResolution, "Thông qua báo cáo chuyên đề", "0000011")
 	}

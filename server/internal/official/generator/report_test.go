@@ -44,12 +44,27 @@ func vietnameseTranslator(t testingT) func(string, ...any) string {
 func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
-	v := Vote{Issuer: "Ủy ban nhân dân thành phố Hải Lam", Letterhead: sampleOffice(official.City, "Hải Lam").Org.Units[official.CommitteeUnit].Letterhead, Meeting: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Number: "2",
-		Item: "Dự toán ngân sách", Presiding: Person{Name: "Nguyễn Văn Minh"}, Secretary: Person{Name: "Đỗ Thị Lan"}, Zone: time.FixedZone("", 7*3600),
-		Translate: vietnameseTranslator(t), People: map[meeting.PersonID]meeting.Participant{}}
+	v := Vote{
+		Issuer:     "Ủy ban nhân dân thành phố Hải Lam",
+		Letterhead: sampleOffice(official.City, "Hải Lam").Org.Units[official.CommitteeUnit].Letterhead,
+		Meeting:    "Phiên họp thường kỳ tháng 11",
+		Place:      "Phòng họp số 1",
+		Number:     "2",
+		Item:       "Dự toán ngân sách",
+		Presiding:  Person{Name: "Nguyễn Văn Minh"},
+		Secretary:  Person{Name: "Đỗ Thị Lan"},
+		Zone:       time.FixedZone("", 7*3600),
+		Translate:  vietnameseTranslator(t),
+		People:     map[meeting.PersonID]meeting.Participant{},
+	}
 	opened := time.Date(2026, 11, 25, 2, 38, 0, 0, time.UTC)
-	v.Voting = meeting.Voting{ID: "v1", State: meeting.Announced, Opened: opened, Closed: opened.Add(3 * time.Minute),
-		Plan: meeting.VotePlan{Question: "Thông qua dự toán ngân sách năm 2027", Poll: p}}
+	v.Voting = meeting.Voting{
+		ID:     "v1",
+		State:  meeting.Announced,
+		Opened: opened,
+		Closed: opened.Add(3 * time.Minute),
+		Plan:   meeting.VotePlan{Question: "Thông qua dự toán ngân sách năm 2027", Poll: p},
+	}
 	var all []int
 	for mark, n := range counts {
 		for range n {
@@ -122,7 +137,13 @@ func TestVoteRecordDOCXIsComplete(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, want := range []string{"KẾT QUẢ", v.Voting.Plan.Question, "Thông qua: 12/19 thành viên tán thành", "63,2%", "Nguyễn Văn Minh"} {
+		for _, want := range []string{
+			"KẾT QUẢ",
+			v.Voting.Plan.Question,
+			"Thông qua: 12/19 thành viên tán thành",
+			"63,2%",
+			"Nguyễn Văn Minh",
+		} {
 			if !bytes.Contains(text, []byte(want)) {
 				t.Errorf("%s: %q is not in it", mode, want)
 			}

@@ -22,8 +22,14 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	last := matter.Deciding[len(matter.Deciding)-1]
 	question := trimQuestion(matter.Deciding[0].Plan.Question)
 	body := cmp.Or(s.Office.Org.Bodies[s.Meeting.Body].Name, s.issuerName(official.Resolution))
-	out := decree30.Document{Title: "Nghị quyết: " + question, Author: s.Room, Created: s.documentTime(), Head: decree30.Head{Draft: true},
-		Kind: "NGHỊ QUYẾT", Subject: []string{matter.ResolutionSubject()}}
+	out := decree30.Document{
+		Title:   "Nghị quyết: " + question,
+		Author:  s.Room,
+		Created: s.documentTime(),
+		Head:    decree30.Head{Draft: true},
+		Kind:    "NGHỊ QUYẾT",
+		Subject: []string{matter.ResolutionSubject()},
+	}
 	add := func(id string, isCentered bool, runs ...decree30.Run) {
 		out.Body = append(out.Body, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{decree30.Text{Center: isCentered, Runs: runs}}})
 	}

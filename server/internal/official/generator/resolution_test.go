@@ -34,7 +34,10 @@ func TestOnlyACouncilsResolutionNamesTheSession(t *testing.T) {
 		data.Meeting.Title = "Kỳ họp thứ năm"
 		data.Meeting.Body = body
 		got := plainText(publicResolutions(data)[0])
-		for _, line := range []string{"\nKỲ HỌP THỨ NĂM\n", "này.\nNghị quyết này đã được Hội đồng nhân dân thành phố Hải Lam, kỳ họp thứ năm thông qua ngày"} {
+		for _, line := range []string{
+			"\nKỲ HỌP THỨ NĂM\n",
+			"này.\nNghị quyết này đã được Hội đồng nhân dân thành phố Hải Lam, kỳ họp thứ năm thông qua ngày",
+		} {
 			if strings.Contains(got, line) != (body == official.CouncilBody) || strings.Count(got, "./.") != 1 {
 				t.Errorf("%s, %q:\n%s", body, line, got)
 			}

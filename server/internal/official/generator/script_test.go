@@ -51,34 +51,79 @@ var sevenMembers = []meeting.PersonID{"m1", "m2", "m3", "m4", "m5", "m6", "m7"}
 func newScript(t testingT) *meetingScript {
 	s := &meetingScript{t: t, translate: sync.OnceValue(func() func(string, ...any) string { return vietnameseTranslator(t) })}
 	s.now = time.Date(2026, 11, 23, 8, 0, 0, 0, workday.VietnamTimeZone).UTC()
-	s.mustExecute(secretary, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Starts: s.now.Add(24 * time.Hour)},
-		Creator: meeting.Participant{Name: "Đỗ Thị Lan", Position: "Chuyên viên", Order: 20}})
+	s.mustExecute(secretary, meeting.Create{
+		Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Starts: s.now.Add(24 * time.Hour)},
+		Creator:     meeting.Participant{Name: "Đỗ Thị Lan", Position: "Chuyên viên", Order: 20},
+	})
 	return s
 }
 
 // newCommune publishes a meeting of seven members with the items "fee" and "road", to which one guest is invited.
 func newCommune(t testingT) *meetingScript {
 	s := newScript(t)
-	s.add(meeting.Participant{Person: chairman, Name: "Nguyễn Văn Hùng", Position: "Chủ tịch UBND xã", Order: 1, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}})
-	s.add(meeting.Participant{Person: deputy, Name: "Trần Thị An", Position: "Phó Chủ tịch", Order: 2, Member: true, Roles: []meeting.Role{meeting.Chair}})
+	s.add(meeting.Participant{
+		Person:   chairman,
+		Name:     "Nguyễn Văn Hùng",
+		Position: "Chủ tịch UBND xã",
+		Order:    1,
+		Member:   true,
+		Chairman: true,
+		Roles:    []meeting.Role{meeting.Chair},
+	})
+	s.add(meeting.Participant{
+		Person:   deputy,
+		Name:     "Trần Thị An",
+		Position: "Phó Chủ tịch",
+		Order:    2,
+		Member:   true,
+		Roles:    []meeting.Role{meeting.Chair},
+	})
 	for n := 3; n <= 7; n++ {
 		s.add(numberedMember(n))
 	}
-	s.add(meeting.Participant{Person: guest, Name: "Vũ Thị Mời", Honorific: roster.Madam, Position: "Trưởng thôn", Unit: "Thôn Đông", Order: 30, Roles: []meeting.Role{meeting.Guest}})
-	s.mustExecute(secretary, meeting.AddItem{ID: "fee", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Đề án thu phí đỗ xe", Reporter: "m3"}})
-	s.mustExecute(secretary, meeting.AddItem{ID: "road", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Đường liên thôn", Reporter: "m4"}, Audience: []meeting.PersonID{guest}})
+	s.add(meeting.Participant{
+		Person:    guest,
+		Name:      "Vũ Thị Mời",
+		Honorific: roster.Madam,
+		Position:  "Trưởng thôn",
+		Unit:      "Thôn Đông",
+		Order:     30,
+		Roles:     []meeting.Role{meeting.Guest},
+	})
+	s.mustExecute(secretary, meeting.AddItem{
+		ID:      "fee",
+		Type:    meeting.ItemDecide,
+		Details: meeting.ItemDetails{Title: "Đề án thu phí đỗ xe", Reporter: "m3"},
+	})
+	s.mustExecute(secretary, meeting.AddItem{
+		ID:       "road",
+		Type:     meeting.ItemDiscuss,
+		Details:  meeting.ItemDetails{Title: "Đường liên thôn", Reporter: "m4"},
+		Audience: []meeting.PersonID{guest},
+	})
 	s.mustExecute(secretary, meeting.Publish{})
 	return s
 }
 
 func numberedMember(n int) meeting.Participant {
-	return meeting.Participant{Person: meeting.PersonID(fmt.Sprint("m", n)), Name: fmt.Sprintf("Lê Văn %c.", 'A'+n), Position: "Ủy viên", Order: n, Member: true}
+	return meeting.Participant{
+		Person:   meeting.PersonID(fmt.Sprint("m", n)),
+		Name:     fmt.Sprintf("Lê Văn %c.", 'A'+n),
+		Position: "Ủy viên",
+		Order:    n,
+		Member:   true,
+	}
 }
 
 // tryCommand advances the script's clock by one second, executes a command and returns its error.
 func (s *meetingScript) tryCommand(who meeting.PersonID, c meeting.Command) error {
 	s.now = s.now.Add(time.Second)
-	events, err := meeting.Decide(s.state, meeting.Actor{Person: who, IsRoomSecretary: who == secretary, IsServer: who == "", Roster: s.room}, c, s.now)
+	events, err := meeting.Decide(
+		s.state,
+		meeting.Actor{Person: who, IsRoomSecretary: who == secretary, IsServer: who == "", Roster: s.room},
+		c,
+		s.now,
+	)
 	for _, e := range events {
 		s.state = meeting.Apply(s.state, e)
 	}
@@ -177,7 +222,11 @@ func (s *meetingScript) cast(item meeting.ItemID, id meeting.VoteID, ballots str
 	s.mustExecute(runner, open)
 	for i, b := range ballots {
 		if b >= '0' {
-			s.mustExecute(numberedMember(i+1).Person, meeting.CastVote{Item: item, Vote: id, Ballot: poll.Ballot{Marks: []int{int(b - '0')}}})
+			s.mustExecute(numberedMember(i+1).Person, meeting.CastVote{
+				Item:   item,
+				Vote:   id,
+				Ballot: poll.Ballot{Marks: []int{int(b - '0')}},
+			})
 		}
 	}
 	s.mustExecute(runner, meeting.CloseVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id})
@@ -191,7 +240,13 @@ func (s *meetingScript) conclude(item meeting.ItemID, text string, approve bool)
 }
 
 func (s *meetingScript) data() MeetingData {
-	return MeetingData{Room: "Ủy ban nhân dân thành phố Hải Lam", Office: sampleOffice(official.City, "Hải Lam"), Meeting: record.Build(s.events), Zone: workday.VietnamTimeZone, Translate: s.translate()}
+	return MeetingData{
+		Room:      "Ủy ban nhân dân thành phố Hải Lam",
+		Office:    sampleOffice(official.City, "Hải Lam"),
+		Meeting:   record.Build(s.events),
+		Zone:      workday.VietnamTimeZone,
+		Translate: s.translate(),
+	}
 }
 
 // plainText returns all text of a document, one passage per line.
@@ -253,19 +308,37 @@ func sampleScript(t *testing.T) *meetingScript {
 		s.add(p)
 	}
 	item := func(id meeting.ItemID, title string, audience ...meeting.PersonID) meeting.AddItem {
-		return meeting.AddItem{ID: id, Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: title}, Audience: audience, Restricted: id == "c"}
+		return meeting.AddItem{
+			ID:         id,
+			Type:       meeting.ItemDecide,
+			Details:    meeting.ItemDetails{Title: title},
+			Audience:   audience,
+			Restricted: id == "c",
+		}
 	}
 	budget := item("a", "Dự toán ngân sách năm 2027", "cho", "moi")
 	budget.Details.Unit = "Sở Tài chính"
 	budget.Details.Reporter = "binh"
-	s.mustExecute(secretary, budget, item("b", "Quy hoạch & <phân khu> ven sông", "moi"), item("c", "Công tác nhân sự", "an", secretary, "minh"), item("d", "Bảng giá đất"), meeting.Publish{})
+	s.mustExecute(
+		secretary,
+		budget,
+		item("b", "Quy hoạch & <phân khu> ven sông", "moi"),
+		item("c", "Công tác nhân sự", "an", secretary, "minh"),
+		item("d", "Bảng giá đất"),
+		meeting.Publish{},
+	)
 	s.mustExecute("chi", meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Reason: "Đi công tác", Name: "Hoàng Thay"})
 	s.at(24, 7, 52).checkIn("minh")
 	s.at(24, 7, 55).checkIn("thay")
 	s.recordPresence(attendance.AttendsByPhone, "an")
 	s.at(24, 8, 0).mustExecute("minh", openSitting())
 	s.at(24, 8, 17).checkIn("binh")
-	s.at(24, 8, 40).mustExecute("minh", setItem("a", meeting.Running), meeting.SetGuestPresence{Item: "a", As: attendance.CalledIntoRoom}, meeting.EnableQuestions{On: true})
+	s.at(24, 8, 40).mustExecute(
+		"minh",
+		setItem("a", meeting.Running),
+		meeting.SetGuestPresence{Item: "a", As: attendance.CalledIntoRoom},
+		meeting.EnableQuestions{On: true},
+	)
 	s.at(24, 8, 42).speak("an", "Đề nghị bổ sung số liệu thu tiền sử dụng đất.\nGiao các phường rà soát")
 	s.at(24, 8, 43).mustExecute("moi", meeting.SetGuestPresence{Item: "a", People: []meeting.PersonID{"moi"}, As: attendance.Present})
 	s.mustExecute("minh", meeting.GiveFloor{Item: "a", To: "moi"}, meeting.EndSpeech{Item: "a", Person: "moi"})
@@ -278,8 +351,11 @@ func sampleScript(t *testing.T) *meetingScript {
 		t.Fatal(err)
 	}
 	s.recordPresence(attendance.Present, "an") // nobody votes by telephone
-	s.mustExecute("minh", meeting.EnterManualTally{Item: "a", Vote: "v1", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}},
-		meeting.AnnounceVote{Item: "a", Vote: "v1"})
+	s.mustExecute(
+		"minh",
+		meeting.EnterManualTally{Item: "a", Vote: "v1", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}},
+		meeting.AnnounceVote{Item: "a", Vote: "v1"},
+	)
 	s.at(24, 9, 0).recordPresence(attendance.Left, "binh")
 	s.at(24, 9, 5).mustExecute("minh", setItem("b", meeting.Running), meeting.SetGuestPresence{Item: "b", As: attendance.Left})
 	s.at(24, 9, 30).checkIn("binh")
@@ -296,5 +372,11 @@ func sampleScript(t *testing.T) *meetingScript {
 func (s *meetingScript) sendQuestionAhead() {
 	s.mustExecute(secretary, meeting.AddItem{ID: "ask", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Hỏi đáp"}})
 	s.open(sevenMembers...).mustExecute(chairman, meeting.EnableQuestions{On: true})
-	s.mustExecute("m4", meeting.AskQuestion{Item: s.state.ItemForQuestion("m4", "m3"), Question: "q", To: "m3", Text: "Khi nào thu?", Sitting: 1})
+	s.mustExecute("m4", meeting.AskQuestion{
+		Item:     s.state.ItemForQuestion("m4", "m3"),
+		Question: "q",
+		To:       "m3",
+		Text:     "Khi nào thu?",
+		Sitting:  1,
+	})
 }

@@ -31,7 +31,15 @@ type SeatCards struct {
 
 // PDF writes the poster, then the cards in the given order, eight per page.
 func (s SeatCards) PDF(w io.Writer) error {
-	d := typeset.New(typeset.Options{Title: "Mã QR báo có mặt", Author: typeset.Sanitize(s.Room), Subject: typeset.Sanitize(truncate(s.Title)), Date: s.Date, Sans: true, Unnumbered: true, Margins: [4]float64{10, 10, 10, 10}})
+	d := typeset.New(typeset.Options{
+		Title:      "Mã QR báo có mặt",
+		Author:     typeset.Sanitize(s.Room),
+		Subject:    typeset.Sanitize(truncate(s.Title)),
+		Date:       s.Date,
+		Sans:       true,
+		Unnumbered: true,
+		Margins:    [4]float64{10, 10, 10, 10},
+	})
 	if err := s.drawPoster(d); err != nil {
 		return err
 	}
@@ -87,7 +95,11 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 	top += side + 6
 	line("Quét mã để báo có mặt", "B", 26, 1)
 	top += 3
-	for _, text := range []string{"Nối vào mạng của phòng họp, quét mã, rồi chạm “Tôi có mặt”.", "Không quét được: mở https://" + s.Address, "Mã phòng họp: " + s.Code} {
+	for _, text := range []string{
+		"Nối vào mạng của phòng họp, quét mã, rồi chạm “Tôi có mặt”.",
+		"Không quét được: mở https://" + s.Address,
+		"Mã phòng họp: " + s.Code,
+	} {
 		line(text, "", 13, 2)
 	}
 	return nil
@@ -112,7 +124,11 @@ func (s SeatCards) drawCard(d *typeset.Doc, p SeatCard, code string, x, y float6
 	if p.Seat > 0 {
 		line("Chỗ số "+fmt.Sprint(p.Seat), "B", 17, narrow, 1)
 	}
-	for _, text := range []string{"Quét mã để vào họp và báo có mặt.", "Không quét được: mở https://" + s.Address, "Mã phòng họp: " + s.Code} {
+	for _, text := range []string{
+		"Quét mã để vào họp và báo có mặt.",
+		"Không quét được: mở https://" + s.Address,
+		"Mã phòng họp: " + s.Code,
+	} {
 		line(text, "", 8, narrow, 3)
 	}
 }

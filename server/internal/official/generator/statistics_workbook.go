@@ -16,13 +16,19 @@ func (s Statistics) XLSX(w io.Writer) error {
 	sections := s.sections()
 	out := newWorkbook("Tổng hợp", 14, 14, 14, 16, 18, 18, 16, 20)
 	out.addTitles("THỐNG KÊ HOẠT ĐỘNG HỌP", slices.Concat([]string{s.Office.issuerName(official.Report)}, s.scope())...)
-	out.addHeader([]string{"Tháng", "Số phiên họp", "Số buổi", "Thời gian (phút)", "Lượt thành viên đã điểm danh", "Lượt thành viên có mặt", "Số trang tài liệu", "Số trang không phải in (ước tính)"})
+	out.addHeader([]string{
+		"Tháng", "Số phiên họp", "Số buổi", "Thời gian (phút)", "Lượt thành viên đã điểm danh",
+		"Lượt thành viên có mặt", "Số trang tài liệu", "Số trang không phải in (ước tính)",
+	})
 	for _, m := range s.Months {
 		year, month, _ := strings.Cut(m.Month, "-")
 		out.addRow(totalsRow(month+"/"+year, m.MeetingFigures)...)
 	}
 	out.addRow(totalsRow("Cộng", s.Total)...)
-	out.addTitles("Ghi chú", "Dấu “–”: không có phiên họp, hoặc phiên họp không ghi được thời gian, chưa điểm danh đủ hay không có tài liệu.")
+	out.addTitles(
+		"Ghi chú",
+		"Dấu “–”: không có phiên họp, hoặc phiên họp không ghi được thời gian, chưa điểm danh đủ hay không có tài liệu.",
+	)
 	for _, section := range sections {
 		out.addTitles(section.title, section.summary...)
 	}

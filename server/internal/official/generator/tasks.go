@@ -138,11 +138,22 @@ func (t TaskList) summary(all []taskRow) string {
 func (t TaskList) Document() decree30.Document {
 	day := t.Now.In(workday.VietnamTimeZone)
 	all := t.rows()
-	out := decree30.Document{Title: task.TaskReviewItemTitle, Author: t.Office.Room, Created: day, FontSize: 13,
-		Head: t.Office.unissuedHead(day),
-		Kind: "DANH MỤC NHIỆM VỤ", Subject: []string{task.TaskReviewItemTitle}, Body: []decree30.Block{decree30.Paragraph(t.summary(all))}}
+	out := decree30.Document{
+		Title:    task.TaskReviewItemTitle,
+		Author:   t.Office.Room,
+		Created:  day,
+		FontSize: 13,
+		Head:     t.Office.unissuedHead(day),
+		Kind:     "DANH MỤC NHIỆM VỤ",
+		Subject:  []string{task.TaskReviewItemTitle},
+		Body:     []decree30.Block{decree30.Paragraph(t.summary(all))},
+	}
 	list := decree30.Table{Columns: []decree30.Column{
-		{Title: "STT", Width: 11, Center: true}, {Title: "Nội dung", Width: 66}, {Title: "Chủ trì", Width: 36}, {Title: "Hạn", Width: 23, Center: true}, {Title: "Tình trạng", Width: 32},
+		{Title: "STT", Width: 11, Center: true},
+		{Title: "Nội dung", Width: 66},
+		{Title: "Chủ trì", Width: 36},
+		{Title: "Hạn", Width: 23, Center: true},
+		{Title: "Tình trạng", Width: 32},
 	}}
 	if t.Reports != nil {
 		list.Columns[1].Width = 48
@@ -150,13 +161,20 @@ func (t TaskList) Document() decree30.Document {
 		list.Columns[4] = decree30.Column{Title: "Tình trạng và báo cáo gần nhất", Width: 56}
 	}
 	for i, e := range all {
-		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), e.Description, partyName(e.Assignee), datefmt.Day(e.Due), e.state + t.reportText(e.ID)})
+		list.Rows = append(list.Rows, []string{
+			strconv.Itoa(i + 1),
+			e.Description,
+			partyName(e.Assignee),
+			datefmt.Day(e.Due),
+			e.state + t.reportText(e.ID),
+		})
 	}
 	if len(all) > 0 {
 		out.Body = append(out.Body, list)
 	}
 	if t.RestrictedCount > 0 {
-		out.Body = append(out.Body, decree30.Paragraph(fmt.Sprintf("Danh mục không gồm %d việc thuộc nội dung có thành phần hạn chế.", t.RestrictedCount)))
+		out.Body = append(out.Body, decree30.Paragraph(fmt.Sprintf("Danh mục không gồm %d việc thuộc nội dung có thành phần hạn chế.",
+			t.RestrictedCount)))
 	}
 	return out
 }
@@ -180,7 +198,9 @@ func (t TaskList) reportText(id task.ID) string {
 // maxReportWords keeps a row of the table well within one page.
 const maxReportWords = 120
 
-var tasksColumns = []string{"STT", "Nội dung", "Chủ trì", "Đơn vị", "Phối hợp", "Người giao", "Ngày giao", "Hạn", "Tình trạng", "Theo văn bản"}
+var tasksColumns = []string{
+	"STT", "Nội dung", "Chủ trì", "Đơn vị", "Phối hợp", "Người giao", "Ngày giao", "Hạn", "Tình trạng", "Theo văn bản",
+}
 
 // XLSX writes the list as a workbook. No cell is treated as a formula.
 func (t TaskList) XLSX(w io.Writer) error {
@@ -194,7 +214,18 @@ func (t TaskList) XLSX(w io.Writer) error {
 			helpers = append(helpers, partyName(p))
 		}
 		due, _ := time.Parse(time.DateOnly, e.Due) // zero if the task has no deadline
-		out.addRow(i+1, e.Description, e.Assignee.Name, e.Assignee.Unit, strings.Join(helpers, "; "), e.Assigner.Name, e.AssignedAt.In(workday.VietnamTimeZone), due, e.state, e.Source.Title)
+		out.addRow(
+			i+1,
+			e.Description,
+			e.Assignee.Name,
+			e.Assignee.Unit,
+			strings.Join(helpers, "; "),
+			e.Assigner.Name,
+			e.AssignedAt.In(workday.VietnamTimeZone),
+			due,
+			e.state,
+			e.Source.Title,
+		)
 	}
 	if err := out.write(w); err != nil {
 		return fmt.Errorf("task list: %w", err)

@@ -19,17 +19,36 @@ import (
 func sampleTasks() TaskList {
 	now := time.Date(2027, 3, 10, 9, 0, 0, 0, workday.VietnamTimeZone)
 	x := func(what, due string, state task.State) task.Task {
-		return task.Task{ID: task.ID(what), Description: what, Due: due, State: state, AssignedAt: now.AddDate(0, -1, 0), Assigner: task.Party{Name: "Nguyễn Văn Minh"},
-			Assignee: task.Party{Name: "Lê Quốc Bình", Unit: "Sở Tài chính"}, Source: task.Source{Title: "Thông báo kết luận số 45/TB-VP"}}
+		return task.Task{
+			ID:          task.ID(what),
+			Description: what,
+			Due:         due,
+			State:       state,
+			AssignedAt:  now.AddDate(0, -1, 0),
+			Assigner:    task.Party{Name: "Nguyễn Văn Minh"},
+			Assignee:    task.Party{Name: "Lê Quốc Bình", Unit: "Sở Tài chính"},
+			Source:      task.Source{Title: "Thông báo kết luận số 45/TB-VP"},
+		}
 	}
-	wished := x("Xây dựng kế hoạch đầu tư công trung hạn giai đoạn 2026-2030, trình Ủy ban nhân dân thành phố xem xét", "2027-03-12", task.Accepted)
+	wished := x(
+		"Xây dựng kế hoạch đầu tư công trung hạn giai đoạn 2026-2030, trình Ủy ban nhân dân thành phố xem xét",
+		"2027-03-12",
+		task.Accepted,
+	)
 	wished.Extension = task.RequestToAssigner{ID: "w", Due: "2027-03-26"}
 	wished.Helpers = []task.Party{{Name: "Sở Nội vụ", Unit: "Sở Nội vụ"}}
-	return TaskList{Office: MeetingData{Office: sampleOffice(official.City, "Hải Lam"), Zone: workday.VietnamTimeZone}, Now: now, All: []task.Task{
-		x("Rà soát quỹ đất", "2027-02-26", task.Confirmed), x("=Tham mưu văn bản", "", task.Open), wished,
-		x("Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị", "2027-03-05", task.Accepted), x("Báo cáo tiến độ giải ngân", "2027-03-04", task.Submitted),
-		x("Tổ chức lễ công bố", "2027-03-01", task.Withdrawn),
-	}}
+	return TaskList{
+		Office: MeetingData{Office: sampleOffice(official.City, "Hải Lam"), Zone: workday.VietnamTimeZone},
+		Now:    now,
+		All: []task.Task{
+			x("Rà soát quỹ đất", "2027-02-26", task.Confirmed),
+			x("=Tham mưu văn bản", "", task.Open),
+			wished,
+			x("Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị", "2027-03-05", task.Accepted),
+			x("Báo cáo tiến độ giải ngân", "2027-03-04", task.Submitted),
+			x("Tổ chức lễ công bố", "2027-03-01", task.Withdrawn),
+		},
+	}
 }
 
 func TestTasksAsAWorkbook(t *testing.T) {

@@ -25,8 +25,13 @@ import (
 func documentsByKind(t *testing.T, data MeetingData) map[string]decree30.Document {
 	t.Helper()
 	out := map[string]decree30.Document{}
-	for kind, build := range map[string]func() (decree30.Document, error){protocol.DraftMinutes: data.Minutes, protocol.DraftNotice: data.ConclusionNotice,
-		protocol.DraftResolution: firstResolution(data), protocol.DraftInvitation: data.Invitation, protocol.DraftAttendance: data.AttendanceList} {
+	for kind, build := range map[string]func() (decree30.Document, error){
+		protocol.DraftMinutes:    data.Minutes,
+		protocol.DraftNotice:     data.ConclusionNotice,
+		protocol.DraftResolution: firstResolution(data),
+		protocol.DraftInvitation: data.Invitation,
+		protocol.DraftAttendance: data.AttendanceList,
+	} {
 		doc, err := build()
 		if err != nil {
 			t.Fatalf("%s: %v", kind, err)
@@ -109,7 +114,15 @@ func TestTemplateSavedAsDOC(t *testing.T) { // [H32]
 	if err := os.WriteFile(filepath.Join(dir, "template.docx"), sampleTemplate(t, kind), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	save := exec.CommandContext(t.Context(), "soffice", "-env:UserInstallation=file:///"+filepath.ToSlash(dir)+"/profile", "--headless", "--convert-to", "doc", "template.docx")
+	save := exec.CommandContext(
+		t.Context(),
+		"soffice",
+		"-env:UserInstallation=file:///"+filepath.ToSlash(dir)+"/profile",
+		"--headless",
+		"--convert-to",
+		"doc",
+		"template.docx",
+	)
 	save.Dir = dir
 	output, runErr := save.CombinedOutput()
 	legacy, err := os.ReadFile(filepath.Join(dir, "template.doc"))

@@ -24,6 +24,9 @@ func (v Vote) terms(wording string) string        { return inTerms(v.isCouncil, 
 
 // translate is like Translate, in the terms of the meeting's body. It leaves a message with text arguments as it is.
 func (s MeetingData) translate(key string, values ...any) string {
-	hasText := slices.ContainsFunc(values, func(v any) bool { _, ok := v.(string); return ok })
+	hasText := slices.ContainsFunc(values, func(v any) bool {
+		_, ok := v.(string)
+		return ok
+	})
 	return inTerms(s.isCouncil() && !hasText, s.Translate(key, values...))
 }

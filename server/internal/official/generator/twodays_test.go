@@ -18,8 +18,18 @@ import (
 func twoDayScript(t *testing.T) *meetingScript {
 	s := newCommune(t)
 	s.add(numberedMember(8))
-	for _, item := range [][2]string{{"market", "Cải tạo chợ"}, {"staff", "Công tác cán bộ"}, {"school", "Sửa trường mầm non"}, {"water", "Cấp nước sạch"}, {"award", "Khen thưởng"}} {
-		add := meeting.AddItem{ID: meeting.ItemID(item[0]), Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: item[1], Reporter: "m5"}}
+	for _, item := range [][2]string{
+		{"market", "Cải tạo chợ"},
+		{"staff", "Công tác cán bộ"},
+		{"school", "Sửa trường mầm non"},
+		{"water", "Cấp nước sạch"},
+		{"award", "Khen thưởng"},
+	} {
+		add := meeting.AddItem{
+			ID:      meeting.ItemID(item[0]),
+			Type:    meeting.ItemDecide,
+			Details: meeting.ItemDetails{Title: item[1], Reporter: "m5"},
+		}
 		if add.ID == "staff" {
 			add.Restricted = true
 			add.Audience = []meeting.PersonID{chairman, deputy, "m3", "m4", "m5", secretary}
@@ -46,7 +56,12 @@ func runFirstDay(s *meetingScript) {
 	s.mustExecute(chairman, meeting.MarkQuestionAnswered{Item: "fee", Question: "q"})
 	s.at(24, 8, 40).vote("fee", "delay", meeting.TemplateResolution, "Hoãn Đề án thu phí đỗ xe sang năm sau?", "0000000")
 	s.conclude("fee", "Giao Phòng Kinh tế hoàn thiện đề án.", true)
-	s.at(24, 9, 0).mustExecute(chairman, setItem("fee", meeting.Postponed), setItem("road", meeting.Running), meeting.SetGuestPresence{Item: "road", As: attendance.CalledIntoRoom})
+	s.at(24, 9, 0).mustExecute(
+		chairman,
+		setItem("fee", meeting.Postponed),
+		setItem("road", meeting.Running),
+		meeting.SetGuestPresence{Item: "road", As: attendance.CalledIntoRoom},
+	)
 	s.at(24, 9, 2).mustExecute(guest, meeting.SetGuestPresence{Item: "road", People: []meeting.PersonID{guest}, As: attendance.Present})
 	s.speak(guest, "Nhân dân đồng thuận hiến đất")
 	s.mustExecute("m7", meeting.RequestFloor{Item: "road", Type: floor.NewPoint})
@@ -70,8 +85,11 @@ func runSecondDay(s *meetingScript) {
 	}
 	counts := make([]int, len(s.state.Contents["staff"].Votes[0].Plan.Poll.Options))
 	counts[0], counts[1] = 4, 1
-	s.mustExecute(chairman, meeting.EnterManualTally{Item: "staff", Vote: "secret", Tally: poll.ManualTally{Counts: counts, Cast: 5, Chairman: -1}},
-		meeting.AnnounceVote{Item: "staff", Vote: "secret"})
+	s.mustExecute(
+		chairman,
+		meeting.EnterManualTally{Item: "staff", Vote: "secret", Tally: poll.ManualTally{Counts: counts, Cast: 5, Chairman: -1}},
+		meeting.AnnounceVote{Item: "staff", Vote: "secret"},
+	)
 	s.at(25, 10, 0).mustExecute(chairman, setItem("staff", meeting.Done), meeting.PassChair{To: deputy})
 	s.recordPresence(attendance.Left, chairman)
 	s.mustExecute(deputy, setItem("school", meeting.Running))

@@ -43,16 +43,27 @@ func (v Vote) tellerSignatures(tellers []record.Person) []decree30.Block {
 	if len(tellers) == 0 {
 		return nil
 	}
-	table := decree30.Table{IsForSigning: true,
-		Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Họ và tên", Width: 80}, {Title: "Ký tên", Width: 70}}}
+	table := decree30.Table{
+		IsForSigning: true,
+		Columns: []decree30.Column{
+			{Title: "STT", Width: 12, Center: true},
+			{Title: "Họ và tên", Width: 80},
+			{Title: "Ký tên", Width: 70},
+		},
+	}
 	for n, p := range tellers {
 		if p.Person == v.Voting.HeadTeller {
 			p.Name += " (Trưởng ban)"
 		}
 		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), p.Name, ""})
 	}
-	return []decree30.Block{decree30.Heading{Text: "Xác nhận của Ban kiểm phiếu", Level: 2},
-		decree30.Paragraph("“" + trimQuestion(v.Voting.Plan.Question) + "”. " + v.resultSentence(v.Result) + ". Ban kiểm phiếu ký xác nhận:"), table}
+	return []decree30.Block{
+		decree30.Heading{Text: "Xác nhận của Ban kiểm phiếu", Level: 2},
+		decree30.Paragraph(
+			"“" + trimQuestion(v.Voting.Plan.Question) + "”. " + v.resultSentence(v.Result) + ". Ban kiểm phiếu ký xác nhận:",
+		),
+		table,
+	}
 }
 
 // protocol returns the protocol without its letterhead and signatures.
@@ -70,11 +81,16 @@ func (v Vote) protocol() decree30.Document {
 		subject = append(subject, "(kết quả đã bị hủy bỏ)")
 	}
 	heading := func(text string) []decree30.Block { return []decree30.Block{decree30.Heading{Text: text, Level: 1}} }
-	return decree30.Document{Title: title, Created: v.Voting.Closed.In(v.Zone), FontSize: 13,
-		Kind: strings.ToUpper(title), Subject: subject,
+	return decree30.Document{
+		Title:    title,
+		Created:  v.Voting.Closed.In(v.Zone),
+		FontSize: 13,
+		Kind:     strings.ToUpper(title),
+		Subject:  subject,
 		Body: slices.Concat(v.contextBlocks(),
 			heading("I. THÀNH PHẦN"), v.attendanceBlocks(), decree30.Paragraphs(v.tellers),
-			heading("II. KẾT QUẢ"), v.resultBlocks(), v.verdictBlocks(), evidence)}
+			heading("II. KẾT QUẢ"), v.resultBlocks(), v.verdictBlocks(), evidence),
+	}
 }
 
 // verdictBlocks states the result, and what has affected it since.
@@ -103,7 +119,8 @@ func (v Vote) contextBlocks() []decree30.Block {
 	if from.Truncate(time.Minute).Equal(to.Truncate(time.Minute)) {
 		when = datefmt.LongTime(to) + ", " + datefmt.LongDate(to)
 	} else if !sameDay(from, to) {
-		when = fmt.Sprintf("từ %s, %s đến %s, %s", datefmt.LongTime(from), datefmt.LongDate(from), datefmt.LongTime(to), datefmt.LongDate(to))
+		when = fmt.Sprintf("từ %s, %s đến %s, %s",
+			datefmt.LongTime(from), datefmt.LongDate(from), datefmt.LongTime(to), datefmt.LongDate(to))
 	}
 	if v.Place != "" && !x.Plan.InAdvance {
 		when += ". Địa điểm: " + v.Place
@@ -112,8 +129,13 @@ func (v Vote) contextBlocks() []decree30.Block {
 	if label := v.terms("Phiên họp"); !strings.HasPrefix(title, label) {
 		title = label + ": " + title
 	}
-	return []decree30.Block{decree30.Paragraph("Thời gian: " + when + "."), decree30.Paragraph(title + ". Nội dung " + v.Number + ": " + v.Item + "."),
-		decree30.Paragraph(strings.TrimSpace("Hình thức: " + capitalize(v.votingMethodText()) + ". " + v.translatePhrase(v.Result.Rule.SourcePhrase()) + ". " + v.text))}
+	return []decree30.Block{
+		decree30.Paragraph("Thời gian: " + when + "."),
+		decree30.Paragraph(title + ". Nội dung " + v.Number + ": " + v.Item + "."),
+		decree30.Paragraph(strings.TrimSpace(
+			"Hình thức: " + capitalize(v.votingMethodText()) + ". " + v.translatePhrase(v.Result.Rule.SourcePhrase()) + ". " + v.text,
+		)),
+	}
 }
 
 func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(time.DateOnly) }
@@ -122,9 +144,16 @@ func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(t
 func (v Vote) attendanceBlocks() []decree30.Block {
 	r := v.Result
 	if v.Voting.Plan.InAdvance {
-		return []decree30.Block{decree30.Paragraph(fmt.Sprintf(v.terms("Tổng số thành viên: %d. Số người được lấy ý kiến: %d."), r.Members, r.Voters))}
+		return []decree30.Block{
+			decree30.Paragraph(fmt.Sprintf(v.terms("Tổng số thành viên: %d. Số người được lấy ý kiến: %d."), r.Members, r.Voters)),
+		}
 	}
-	out := fmt.Sprintf(v.terms("Tổng số thành viên: %d. %s: %d."), r.Members, capitalize(cmp.Or(v.presentLabel, "có mặt khi biểu quyết")), r.Present)
+	out := fmt.Sprintf(
+		v.terms("Tổng số thành viên: %d. %s: %d."),
+		r.Members,
+		capitalize(cmp.Or(v.presentLabel, "có mặt khi biểu quyết")),
+		r.Present,
+	)
 	if r.Quorum > 0 {
 		out += fmt.Sprintf(v.terms(" Số thành viên tối thiểu phải có mặt: %d."), r.Quorum)
 	}
@@ -164,7 +193,12 @@ func optionColumnTitle(plan meeting.VotePlan, fallback string) string {
 // resultBlocks returns the result table.
 func (v Vote) resultBlocks() []decree30.Block {
 	grades := v.Voting.Plan.Poll.Grades
-	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: optionColumnTitle(v.Voting.Plan, "Nội dung"), Width: 62}}}
+	table := decree30.Table{
+		Columns: []decree30.Column{
+			{Title: "STT", Width: 13, Center: true},
+			{Title: optionColumnTitle(v.Voting.Plan, "Nội dung"), Width: 62},
+		},
+	}
 	if len(grades) == 0 {
 		count := "Số phiếu"
 		if v.isShowOfHands() {
@@ -247,8 +281,10 @@ func (v Vote) percent(n int) string {
 // correctionTexts describes the earlier results that were corrected.
 func (v Vote) correctionTexts() (out []string) {
 	for _, c := range v.Voting.Corrections {
-		out = append(out, fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", datefmt.LongTime(c.At.In(v.Zone)),
-			datefmt.LongDate(c.At.In(v.Zone)), v.earlierResultText(c.Result), strings.TrimRight(c.Reason, ". ")))
+		out = append(out,
+			fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", datefmt.LongTime(c.At.In(v.Zone)),
+				datefmt.LongDate(c.At.In(v.Zone)), v.earlierResultText(c.Result), strings.TrimRight(c.Reason, ". ")),
+		)
 	}
 	return out
 }
@@ -289,7 +325,10 @@ func (v Vote) verificationBlocks() []decree30.Block {
 		parts = append(parts, v.Digest[i:min(i+8, len(v.Digest))])
 	}
 	return []decree30.Block{decree30.Heading{Text: "III. ĐỐI CHIẾU", Level: 1},
-		decree30.Paragraph(fmt.Sprintf("Số phiếu phát ra: %d (phiếu điện tử được phát khi đại biểu bỏ phiếu). Phiếu không ghi tên; hệ thống không lưu lựa chọn gắn với tên đại biểu.", v.Voting.Voted.Len())),
+		decree30.Paragraph(fmt.Sprintf(
+			"Số phiếu phát ra: %d (phiếu điện tử được phát khi đại biểu bỏ phiếu). Phiếu không ghi tên; hệ thống không lưu lựa chọn gắn với tên đại biểu.",
+			v.Voting.Voted.Len(),
+		)),
 		decree30.Paragraph("Mã đối chiếu kết quả (SHA-256 của danh sách phiếu):"),
 		decree30.Text{Center: true, Runs: []decree30.Run{{Text: strings.Join(parts, " ")}}}}
 }
@@ -311,7 +350,12 @@ func (v Vote) namedBallotBlocks() []decree30.Block {
 	}
 	if !v.Voting.Plan.InAdvance {
 		for _, who := range v.byPrecedence(v.Voting.PendingVoters()) {
-			table.Rows = append(table.Rows, []string{strconv.Itoa(len(table.Rows) + 1), v.name(who), v.People[who].FullPosition(), "Chưa gửi phiếu khi biểu quyết kết thúc"})
+			table.Rows = append(table.Rows, []string{
+				strconv.Itoa(len(table.Rows) + 1),
+				v.name(who),
+				v.People[who].FullPosition(),
+				"Chưa gửi phiếu khi biểu quyết kết thúc",
+			})
 		}
 	}
 	return []decree30.Block{decree30.Heading{Text: "III. KẾT QUẢ THEO TÊN", Level: 1}, table}

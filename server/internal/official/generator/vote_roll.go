@@ -22,7 +22,9 @@ func (s MeetingData) rollRemarks(roll poll.VoterRoll, r poll.Result, people map[
 	}
 	for _, seat := range roll.Voters {
 		if standIn, ok := roll.StandIns[seat]; ok {
-			out = append(out, s.capitalizedNameWithHonorific(people[standIn])+" được biểu quyết thay "+s.nameWithHonorific(people[seat])+".")
+			out = append(out,
+				s.capitalizedNameWithHonorific(people[standIn])+" được biểu quyết thay "+s.nameWithHonorific(people[seat])+".",
+			)
 		}
 	}
 	var silent []record.Person

@@ -60,11 +60,16 @@ func TestMinutesOfALargeBodyNameOnlyTheAbsent(t *testing.T) {
 func (m *randomMeeting) changeRoll(item meeting.ItemID) {
 	p := numberedMember(pick(m, 4, 5, 8))
 	standIn := meeting.Participant{Person: "stand-in", Name: "Hoàng Văn Thay", Order: 25, StandInFor: pick(m, p.Person, p.Person, "")}
-	mark := meeting.RecordPresence{People: []meeting.PersonID{pick(m, standIn.Person, p.Person)},
-		As: pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent)}
-	_ = m.tryCommand(secretary, pick[meeting.Command](m, meeting.DeclareRecusal{Item: item, Person: p.Person, Reason: m.uniqueText("recusal")},
-		mark, meeting.SetParticipant{Participant: standIn}, mark, meeting.SetParticipant{Participant: p},
-		meeting.RemoveParticipant{Person: p.Person}, meeting.WithdrawRecusal{Item: item, Person: p.Person}))
+	mark := meeting.RecordPresence{
+		People: []meeting.PersonID{pick(m, standIn.Person, p.Person)},
+		As:     pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent),
+	}
+	_ = m.tryCommand(
+		secretary,
+		pick[meeting.Command](m, meeting.DeclareRecusal{Item: item, Person: p.Person, Reason: m.uniqueText("recusal")},
+			mark, meeting.SetParticipant{Participant: standIn}, mark, meeting.SetParticipant{Participant: p},
+			meeting.RemoveParticipant{Person: p.Person}, meeting.WithdrawRecusal{Item: item, Person: p.Person}),
+	)
 }
 
 // useRuleOfBody gives a prepared vote the options of the meeting's body.
@@ -88,7 +93,8 @@ func (m *randomMeeting) checkRolls(documents map[string]string) {
 			}
 			for _, x := range v.Roll.Recused {
 				m.reached[fmt.Sprint("recusal, lenient ", m.hasLenientRule)] = true
-				if !strings.Contains(documents["protocols"], x.Reason) || strings.Contains(documents["minutes"], x.Reason) == (item == "staff") {
+				if !strings.Contains(documents["protocols"], x.Reason) ||
+					strings.Contains(documents["minutes"], x.Reason) == (item == "staff") {
 					m.t.Fatalf("the recusal %s of item %s is misreported:\n%s", x.Reason, item, documents["minutes"])
 				}
 			}
@@ -141,7 +147,11 @@ func TestMinutesAfterAWrongRollCallAndAMiscount(t *testing.T) {
 }
 
 func TestTitleAsNoun(t *testing.T) {
-	for title, want := range map[string]string{"Họp UBND xã": "cuộc họp UBND xã", "Làm việc với thôn 2": "buổi làm việc với thôn 2", "Kỳ họp thứ tư": "kỳ họp thứ tư"} {
+	for title, want := range map[string]string{
+		"Họp UBND xã":         "cuộc họp UBND xã",
+		"Làm việc với thôn 2": "buổi làm việc với thôn 2",
+		"Kỳ họp thứ tư":       "kỳ họp thứ tư",
+	} {
 		if got := titleAsNoun(title); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

@@ -64,9 +64,20 @@ func (m *randomMeeting) checkVoteDocuments() {
 			if e.Sitting > 0 && !strings.Contains(protocol, "THƯ KÝ\n"+signingSecretary(data, e.Sitting)+"\nCHỦ TỌA") {
 				m.t.Fatalf("the secretary differs between\n%s\nand\n%s", protocol, plainText(minutes))
 			}
-			m.compareFigures(inMinutes, protocol, "tổng số thành viên", "khi biểu quyết", "số phiếu gửi đi|số người được lấy ý kiến", "không tán thành", "không đồng ý")
+			m.compareFigures(
+				inMinutes, protocol, "tổng số thành viên", "khi biểu quyết",
+				"số phiếu gửi đi|số người được lấy ý kiến", "không tán thành", "không đồng ý",
+			)
 			if vote.isWrittenOpinion() {
-				m.compareFigures(inMinutes, vote.countsSentence(), "số phiếu gửi đi", "số phiếu nhận về", "đồng ý", "không đồng ý", "ý kiến khác")
+				m.compareFigures(
+					inMinutes,
+					vote.countsSentence(),
+					"số phiếu gửi đi",
+					"số phiếu nhận về",
+					"đồng ý",
+					"không đồng ý",
+					"ý kiến khác",
+				)
 			}
 		}
 	}

@@ -45,7 +45,12 @@ func (b *workbook) addSheet(sheet string, widths ...float64) {
 	pagesTall := 0
 	fit := true // 0 means as many as needed
 	b.recordErr(b.f.SetSheetProps(sheet, &excelize.SheetPropsOptions{FitToPage: &fit}))
-	b.recordErr(b.f.SetPageLayout(sheet, &excelize.PageLayoutOptions{Size: &size, Orientation: &orientation, FitToWidth: &pagesWide, FitToHeight: &pagesTall}))
+	b.recordErr(b.f.SetPageLayout(sheet, &excelize.PageLayoutOptions{
+		Size:        &size,
+		Orientation: &orientation,
+		FitToWidth:  &pagesWide,
+		FitToHeight: &pagesTall,
+	}))
 }
 
 // write writes the workbook to w and releases the workbook's resources. If an earlier step failed, write returns the

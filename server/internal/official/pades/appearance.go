@@ -62,7 +62,12 @@ func (u *update) addAppearance(f Field) (form *types.IndirectRef, box Rect, err 
 		box = box.union(t.Rect)
 		resources["Font"] = fontRefs
 	}
-	form, err = pdffont.AddStream(u.ctx, content.Bytes(), types.Dict{"Type": types.Name("XObject"), "Subtype": types.Name("Form"), "BBox": box.array(), "Resources": resources})
+	form, err = pdffont.AddStream(u.ctx, content.Bytes(), types.Dict{
+		"Type":      types.Name("XObject"),
+		"Subtype":   types.Name("Form"),
+		"BBox":      box.array(),
+		"Resources": resources,
+	})
 	return form, box, err
 }
 
@@ -217,8 +222,14 @@ func (u *update) addImage(picture *image.NRGBA) (*types.IndirectRef, error) {
 		}
 	}
 	entries := func(colorSpace string) types.Dict {
-		return types.Dict{"Type": types.Name("XObject"), "Subtype": types.Name("Image"), "Width": types.Integer(picture.Rect.Dx()), "Height": types.Integer(picture.Rect.Dy()),
-			"BitsPerComponent": types.Integer(8), "ColorSpace": types.Name(colorSpace)}
+		return types.Dict{
+			"Type":             types.Name("XObject"),
+			"Subtype":          types.Name("Image"),
+			"Width":            types.Integer(picture.Rect.Dx()),
+			"Height":           types.Integer(picture.Rect.Dy()),
+			"BitsPerComponent": types.Integer(8),
+			"ColorSpace":       types.Name(colorSpace),
+		}
 	}
 	mask, err := pdffont.AddStream(u.ctx, alpha, entries("DeviceGray"))
 	if err != nil {

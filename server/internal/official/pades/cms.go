@@ -81,7 +81,12 @@ func NewPending(prepared []byte, chain []*x509.Certificate) (*Pending, error) {
 	content := sha256.New()
 	content.Write(prepared[:at])
 	content.Write(prepared[at+len(emptyValue):])
-	return &Pending{file: prepared, valueOffset: at, chain: chain, attributes: signedAttributes(content.Sum(nil), chain[0])}, nil
+	return &Pending{
+		file:        prepared,
+		valueOffset: at,
+		chain:       chain,
+		attributes:  signedAttributes(content.Sum(nil), chain[0]),
+	}, nil
 }
 
 // Digest returns the SHA-256 hash that the key must sign.
@@ -147,8 +152,15 @@ func (p *Pending) signedData(signature, token []byte) []byte {
 	if token != nil {
 		unsigned = constructed(explicit+1, sequence(encode(oidSignatureTimestamp), set(token)))
 	}
-	signerInfo := sequence(encode(1), sequence(signer.RawIssuer, encode(signer.SerialNumber)), digestAlgorithm, attributes, signatureAlgorithm,
-		encode(signature), unsigned)
+	signerInfo := sequence(
+		encode(1),
+		sequence(signer.RawIssuer, encode(signer.SerialNumber)),
+		digestAlgorithm,
+		attributes,
+		signatureAlgorithm,
+		encode(signature),
+		unsigned,
+	)
 	return sequence(encode(oidSignedData), constructed(explicit,
 		sequence(encode(1), set(digestAlgorithm), sequence(encode(oidData)), constructed(explicit, certificates...), set(signerInfo))))
 }

@@ -212,7 +212,9 @@ func (e *eraser) advance(code []byte) (distance float64, isInside bool) {
 		distance += e.wordSpace
 	}
 	e.x += distance * e.scale
-	return distance, slices.ContainsFunc(e.areas, func(r Rect) bool { return p.X > r.X && p.X < r.X+r.Width && p.Y > r.Y && p.Y < r.Y+r.Height })
+	return distance, slices.ContainsFunc(e.areas, func(r Rect) bool {
+		return p.X > r.X && p.X < r.X+r.Width && p.Y > r.Y && p.Y < r.Y+r.Height
+	})
 }
 
 // stringBytes decodes a string token. Other tokens have no bytes.
@@ -230,8 +232,14 @@ func stringBytes(token string) ([]byte, error) {
 // Entries of the wrong type count as missing.
 func (u *update) widthsOf(ref types.Object) fontWidths {
 	out := fontWidths{byCode: map[int]float64{}}
-	array := func(o types.Object) types.Array { a, _ := u.ctx.DereferenceArray(o); return a }
-	number := func(o types.Object) float64 { n, _ := u.ctx.DereferenceNumber(o); return n }
+	array := func(o types.Object) types.Array {
+		a, _ := u.ctx.DereferenceArray(o)
+		return a
+	}
+	number := func(o types.Object) float64 {
+		n, _ := u.ctx.DereferenceNumber(o)
+		return n
+	}
 	addRun := func(first types.Object, widths types.Array) {
 		for i, width := range widths {
 			out.byCode[int(number(first))+i] = number(width)

@@ -68,9 +68,20 @@ func (b *meetingRecordBuilder) finishConsultation() Consultation {
 	if sent.At.IsZero() {
 		return Consultation{}
 	}
-	out := Consultation{Note: s.Consultation.Note, Body: s.Body, Approver: h.people[sent.By], Sent: sent.At,
-		FirstDeadline: h.firstDeadline, Deadline: s.Ends, Questions: s.ConsultationQuestions(), People: h.people}
-	out.Documents = slices.DeleteFunc(slices.Clone(s.Contents[meeting.ConsultationItem].Documents), func(d meeting.Document) bool { return d.AddedAfterClose })
+	out := Consultation{
+		Note:          s.Consultation.Note,
+		Body:          s.Body,
+		Approver:      h.people[sent.By],
+		Sent:          sent.At,
+		FirstDeadline: h.firstDeadline,
+		Deadline:      s.Ends,
+		Questions:     s.ConsultationQuestions(),
+		People:        h.people,
+	}
+	out.Documents = slices.DeleteFunc(
+		slices.Clone(s.Contents[meeting.ConsultationItem].Documents),
+		func(d meeting.Document) bool { return d.AddedAfterClose },
+	)
 	for _, who := range s.ConsultedMembers() {
 		answer, _ := s.Secretariat[meeting.ConsultationItem].Answers.Find(who, false)
 		out.Members = append(out.Members, ConsultedMember{h.people[who], answer, h.left[who]})

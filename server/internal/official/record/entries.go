@@ -26,14 +26,23 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 			notes[i] = append(notes[i], n.Text)
 			continue
 		}
-		loose = append(loose, Entry{At: n.At, Sitting: sitting, Speech: &Speech{Speaker: b.personAt(sitting, n.Speaker), Notes: []string{n.Text}}})
+		loose = append(loose, Entry{
+			At:      n.At,
+			Sitting: sitting,
+			Speech:  &Speech{Speaker: b.personAt(sitting, n.Speaker), Notes: []string{n.Text}},
+		})
 	}
 	var out []Entry
 	for i, e := range history {
 		entry := Entry{At: e.at, Sitting: e.sitting, Change: e.change}
 		switch {
 		case e.speaker != "" && (!e.continuesInterruptedSpeech || len(notes[i]) > 0):
-			entry.Speech = &Speech{Speaker: b.personAt(e.sitting, e.speaker), IsAnswer: e.isAnswer, Duration: e.duration, Notes: notes[i]}
+			entry.Speech = &Speech{
+				Speaker:  b.personAt(e.sitting, e.speaker),
+				IsAnswer: e.isAnswer,
+				Duration: e.duration,
+				Notes:    notes[i],
+			}
 		case e.question != "":
 			entry.Question = b.question(item, e)
 		case e.vote != "":
@@ -90,8 +99,16 @@ func (b *meetingRecordBuilder) question(item meeting.ItemID, e itemEvent) *Quest
 	if !ok || !q.Stands() {
 		return nil
 	}
-	return &Question{ID: string(q.ID), Asker: b.personAt(e.sitting, q.Asker), Addressee: b.personAt(e.sitting, q.To), Text: q.Text,
-		AskedEarlier: e.askedEarlier, ArrivedEarly: e.arrivedEarly, ArrivedLate: e.arrivedLate, Answered: q.State != floor.Asked}
+	return &Question{
+		ID:           string(q.ID),
+		Asker:        b.personAt(e.sitting, q.Asker),
+		Addressee:    b.personAt(e.sitting, q.To),
+		Text:         q.Text,
+		AskedEarlier: e.askedEarlier,
+		ArrivedEarly: e.arrivedEarly,
+		ArrivedLate:  e.arrivedLate,
+		Answered:     q.State != floor.Asked,
+	}
 }
 
 // vote returns a vote, or nil if it has not been announced or cancelled yet.

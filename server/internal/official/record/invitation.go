@@ -42,7 +42,12 @@ type PlannedItem struct {
 // BuildPlannedMeeting returns a partial record that has only the description, the people and the invitation. It builds
 // the record from the current state and needs no event log. It uses only data that all participants may see.
 func BuildPlannedMeeting(s meeting.State) Meeting {
-	return Meeting{Description: s.Description, IsClosed: s.Phase == meeting.Closed, People: sortPeopleByPrecedence(s.People), Invitation: invitationOf(s, s)}
+	return Meeting{
+		Description: s.Description,
+		IsClosed:    s.Phase == meeting.Closed,
+		People:      sortPeopleByPrecedence(s.People),
+		Invitation:  invitationOf(s, s),
+	}
 }
 
 // invitationOf builds the invitation from the meeting state s. It omits the title of an agenda item that is restricted

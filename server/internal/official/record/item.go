@@ -56,7 +56,11 @@ type itemEvent struct {
 
 func (b *meetingRecordBuilder) item(id meeting.ItemID) *itemHistory {
 	if b.items[id] == nil {
-		b.items[id] = &itemHistory{openedAtBySitting: map[int]time.Time{}, stoppedAtBySitting: map[int]time.Time{}, audience: map[meeting.PersonID]bool{}}
+		b.items[id] = &itemHistory{
+			openedAtBySitting:  map[int]time.Time{},
+			stoppedAtBySitting: map[int]time.Time{},
+			audience:           map[meeting.PersonID]bool{},
+		}
 	}
 	return b.items[id]
 }
@@ -90,7 +94,8 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	case meeting.QuestionAsked:
 		b.placeQuestion(e.Item, body.Question, next)
 	case meeting.QuestionStateSet:
-		if body.State == floor.CalledForAnswer || body.State == floor.Answered && !b.isQuestionInPlace(e.Item, body.Question, next.sitting) {
+		if body.State == floor.CalledForAnswer ||
+			body.State == floor.Answered && !b.isQuestionInPlace(e.Item, body.Question, next.sitting) {
 			b.placeQuestion(e.Item, body.Question, next)
 		}
 	case meeting.ConclusionApproved:
@@ -239,7 +244,9 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 		next.change = &AgendaChange{To: to}
 	case !isOffAgenda:
 		return
-	case h.entries[last].change != nil && next.at.Sub(h.entries[last].at) < meeting.TimeToCorrectWrongAgendaItem && next.sitting == h.entries[last].sitting:
+	case h.entries[last].change != nil &&
+		next.at.Sub(h.entries[last].at) < meeting.TimeToCorrectWrongAgendaItem &&
+		next.sitting == h.entries[last].sitting:
 		h.entries = h.entries[:last] // undone at once
 		h.setState(to, next)
 		return
@@ -268,7 +275,9 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 			question.askedEarlier = true
 		}
 	}
-	h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting == next.sitting }), question)
+	h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool {
+		return x.question == id && x.sitting == next.sitting
+	}), question)
 	switch {
 	case q.State == floor.Asked: // the speaker has not been asked to answer it
 	case f.Speech.Person == q.To:
@@ -284,8 +293,18 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sittings []Sitting) Item {
 	h := b.item(id)
 	details := b.state.ItemDetails(id)
-	out := Item{ID: id, Number: number, Title: details.Title, Unit: details.Unit, UnitID: details.UnitID, Restricted: b.state.Items[id].Restricted,
-		Audience: slices.Sorted(maps.Keys(h.audience)), Sittings: h.sittingNumbers, Chair: b.lastChairOf(h), Conclusion: b.conclusion(id)}
+	out := Item{
+		ID:         id,
+		Number:     number,
+		Title:      details.Title,
+		Unit:       details.Unit,
+		UnitID:     details.UnitID,
+		Restricted: b.state.Items[id].Restricted,
+		Audience:   slices.Sorted(maps.Keys(h.audience)),
+		Sittings:   h.sittingNumbers,
+		Chair:      b.lastChairOf(h),
+		Conclusion: b.conclusion(id),
+	}
 	out.Parent = b.state.Items[id].Parent
 	out.Kind = b.state.Items[id].Kind
 	if len(h.sittingNumbers) == 0 {

@@ -30,9 +30,14 @@ type sittingHistory struct {
 }
 
 func newSittingHistory(s meeting.State) *sittingHistory {
-	h := &sittingHistory{atStart: s, people: map[meeting.PersonID]Person{}, memberships: map[meeting.PersonID]attendance.Span{},
-		onVoteRoll: map[meeting.PersonID]bool{}, noteCountByAuthor: map[meeting.PersonID]int{},
-		corrections: map[meeting.PersonID]attendanceCorrection{}}
+	h := &sittingHistory{
+		atStart:           s,
+		people:            map[meeting.PersonID]Person{},
+		memberships:       map[meeting.PersonID]attendance.Span{},
+		onVoteRoll:        map[meeting.PersonID]bool{},
+		noteCountByAuthor: map[meeting.PersonID]int{},
+		corrections:       map[meeting.PersonID]attendanceCorrection{},
+	}
 	for id, p := range s.People {
 		h.people[id] = p
 		if p.Member {

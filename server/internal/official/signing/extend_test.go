@@ -30,10 +30,18 @@ type longTermFixture struct {
 
 func newLongTermFixture(t *testing.T) *longTermFixture {
 	t.Helper()
-	f := &longTermFixture{t, signtest.NewUntil("Ủy ban", signtest.RSA(2048), time.Now().Year()+2).WithDistributionPoint(), signtest.NewTimestampAuthority(),
-		trust.NewStore(sqlitetest.New(t).KVStore(), ""), func() {}}
+	f := &longTermFixture{
+		t,
+		signtest.NewUntil("Ủy ban", signtest.RSA(2048), time.Now().Year()+2).WithDistributionPoint(),
+		signtest.NewTimestampAuthority(),
+		trust.NewStore(sqlitetest.New(t).KVStore(), ""),
+		func() {},
+	}
 	for _, id := range []signtest.Identity{f.signer, f.authority} {
-		f.must(errors.Join(f.store.Add(t.Context(), id.Issuer.Raw, "admin", now), f.store.Add(t.Context(), id.RevocationListAt(time.Now().AddDate(0, 0, -3)), "admin", now)))
+		f.must(errors.Join(
+			f.store.Add(t.Context(), id.Issuer.Raw, "admin", now),
+			f.store.Add(t.Context(), id.RevocationListAt(time.Now().AddDate(0, 0, -3)), "admin", now),
+		))
 	}
 	return f
 }
@@ -52,12 +60,19 @@ func (f *longTermFixture) useServer(url string) {
 // seal returns minutes with two signatures, each with a token if the store gives one.
 func (f *longTermFixture) seal() []byte {
 	file, v := approvedMinutes(f.t)
-	s, err := Begin(f.t.Context(), pool, Request{File: file, Version: v, Role: official.Seal, Certificates: f.signer.Chain()[:1], Image: signtest.SealImage(), Time: time.Now(),
+	s, err := Begin(f.t.Context(), pool, Request{
+		File:         file,
+		Version:      v,
+		Role:         official.Seal,
+		Certificates: f.signer.Chain()[:1],
+		Image:        signtest.SealImage(),
+		Time:         time.Now(),
 		Timestamp: func(ctx context.Context, data []byte) ([]byte, error) {
 			_, token, err := f.store.Timestamp(ctx, data)
 			f.afterTimestamp()
 			return token, err
-		}})
+		},
+	})
 	f.must(err)
 	digest, signed := s.Progress()
 	for ; signed == nil; digest, signed = s.Progress() {
@@ -80,7 +95,10 @@ func (f *longTermFixture) signatures(file []byte) []document.Signature {
 }
 
 func (f *longTermFixture) extend(old Extension, at time.Time) Extension {
-	yield := func(_ context.Context, wait func()) error { wait(); return nil }
+	yield := func(_ context.Context, wait func()) error {
+		wait()
+		return nil
+	}
 	out, err := (&Extender{Worker: pool, Trust: f.store, Now: at, Yield: yield}).Extend(f.t.Context(), old, f.signatures(old.File))
 	f.must(err)
 	if !bytes.HasPrefix(out.File, old.File) {
@@ -94,7 +112,9 @@ func TestExtendAddsOnlyWhatIsMissing(t *testing.T) { // [O19]
 	server := f.authority.ServeTimestamps(t, time.Now)
 	issued := f.seal()
 	offline := f.extend(Extension{File: issued}, time.Now())
-	if !errors.Is(offline.TimestampErr, trust.ErrNoTimestampServer) || !bytes.Contains(offline.File, []byte("/CRLs")) || offline.LacksValidationData {
+	if !errors.Is(offline.TimestampErr, trust.ErrNoTimestampServer) ||
+		!bytes.Contains(offline.File, []byte("/CRLs")) ||
+		offline.LacksValidationData {
 		t.Errorf("without a server: %v", offline.TimestampErr)
 	}
 	if late := f.extend(Extension{File: issued}, time.Now().AddDate(3, 0, 0)); !late.LacksValidationData {
@@ -117,7 +137,9 @@ func TestExtendAddsOnlyWhatIsMissing(t *testing.T) { // [O19]
 		t.Error("an old timestamp was not renewed")
 	}
 	server.Close()
-	if got := f.extend(stamped, time.Now().AddDate(1, 1, 0)); got.TimestampErr == nil || len(got.File) != len(stamped.File) || got.Timestamp != stamped.Timestamp {
+	if got := f.extend(stamped, time.Now().AddDate(1, 1, 0)); got.TimestampErr == nil ||
+		len(got.File) != len(stamped.File) ||
+		got.Timestamp != stamped.Timestamp {
 		t.Errorf("after the server has gone: %v", got.TimestampErr)
 	}
 	if f.signatures(f.seal())[1].IsCertified() {
@@ -141,7 +163,10 @@ func TestExtendIsIncompleteIfTheSecondTimestampFails(t *testing.T) { // [O19]
 	issued := f.seal()
 	gone := f.authority.ServeTimestamps(t, time.Now)
 	gone.Close()
-	f.useServer(f.authority.ServeTimestamps(t, func() time.Time { f.useServer(gone.URL); return time.Now() }).URL)
+	f.useServer(f.authority.ServeTimestamps(t, func() time.Time {
+		f.useServer(gone.URL)
+		return time.Now()
+	}).URL)
 	half := f.extend(Extension{File: issued}, time.Now())
 	if half.Timestamp.IsZero() || half.TimestampErr == nil || half.Complete {
 		t.Fatalf("timestamp %v, error %v, complete %t", half.Timestamp, half.TimestampErr, half.Complete)
@@ -153,7 +178,12 @@ func TestExtendIsIncompleteIfTheSecondTimestampFails(t *testing.T) { // [O19]
 }
 
 func (f *longTermFixture) issue(file []byte) Extension {
-	out, err := (&Extender{Worker: pool, Trust: f.store, Now: time.Now(), Offline: true}).Extend(f.t.Context(), Extension{File: file}, f.signatures(file))
+	out, err := (&Extender{
+		Worker:  pool,
+		Trust:   f.store,
+		Now:     time.Now(),
+		Offline: true,
+	}).Extend(f.t.Context(), Extension{File: file}, f.signatures(file))
 	f.must(err)
 	return out
 }
@@ -198,7 +228,8 @@ func TestPyHankoAcceptsExtendedFilesAfterTheCertificateHasExpired(t *testing.T) 
 		for _, id := range []signtest.Identity{f.signer, f.authority} {
 			args = append(args, "--trust", signtest.WriteFile(t, "root.pem", signtest.PEM(id.Issuer)))
 		}
-		out, _ := exec.CommandContext(t.Context(), "faketime", append(append(args, options...), signtest.WriteFile(t, "a.pdf", file))...).CombinedOutput()
+		out, _ := exec.CommandContext(t.Context(), "faketime", append(append(args, options...), signtest.WriteFile(t, "a.pdf", file))...).
+			CombinedOutput()
 		return string(out)
 	}
 	if out := validate(withoutTokens); strings.Count(out, "INTACT:UNTRUSTED") != 2 {
@@ -232,7 +263,15 @@ func TestPyHankoAcceptsExtendedFilesAfterTheCertificateHasExpired(t *testing.T) 
 		if strings.Count(out, ":INTACT:TRUSTED") != 2 || strings.Contains(out, "ILLEGAL") {
 			t.Errorf("%s: %s", name, out)
 		}
-		if out := runProgram(t, "verapdf", "--flavour", "2b", "--format", "text", signtest.WriteFile(t, "a.pdf", file)); !strings.Contains(out, "PASS ") {
+		if out := runProgram(
+			t,
+			"verapdf",
+			"--flavour",
+			"2b",
+			"--format",
+			"text",
+			signtest.WriteFile(t, "a.pdf", file),
+		); !strings.Contains(out, "PASS ") {
 			t.Errorf("%s: %s", name, out)
 		}
 	}

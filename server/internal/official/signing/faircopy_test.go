@@ -19,15 +19,29 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var councilForm = faircopy.Form{Letterhead: org.Letterhead{Name: []string{"HỘI ĐỒNG NHÂN DÂN", "XÃ TÂN MINH"}, Place: "Tân Minh"},
-	Symbol: "NQ-HĐND", Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Nguyễn Văn Hùng"}}
+var councilForm = faircopy.Form{
+	Letterhead: org.Letterhead{Name: []string{"HỘI ĐỒNG NHÂN DÂN", "XÃ TÂN MINH"}, Place: "Tân Minh"},
+	Symbol:     "NQ-HĐND",
+	Right:      decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Nguyễn Văn Hùng"},
+}
 
 // draftResolution returns a draft as a council gets it, after a change.
 func draftResolution(t *testing.T, change func(*decree30.Document)) []byte {
-	doc := decree30.Document{Kind: "NGHỊ QUYẾT", Subject: []string{"Về dự toán năm 2027"}, Recipients: []string{"Lưu: VT"},
-		Head:  decree30.Head{Issuer: councilForm.Letterhead.Name, Number: "……/NQ-HĐND", PlaceAndDate: "Tân Minh, ngày … tháng 11 năm 2026", Draft: true},
-		Body:  decree30.Paragraphs("Điều 1. Chi 15 tỷ đồng cho điện, đường...\nNghị quyết này được thông qua ngày … tháng 12 năm 2026./."),
-		Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}}}
+	doc := decree30.Document{
+		Kind:       "NGHỊ QUYẾT",
+		Subject:    []string{"Về dự toán năm 2027"},
+		Recipients: []string{"Lưu: VT"},
+		Head: decree30.Head{
+			Issuer:       councilForm.Letterhead.Name,
+			Number:       "……/NQ-HĐND",
+			PlaceAndDate: "Tân Minh, ngày … tháng 11 năm 2026",
+			Draft:        true,
+		},
+		Body: decree30.Paragraphs(
+			"Điều 1. Chi 15 tỷ đồng cho điện, đường...\nNghị quyết này được thông qua ngày … tháng 12 năm 2026./.",
+		),
+		Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}},
+	}
 	change(&doc)
 	var out bytes.Buffer
 	if err := doc.PDF(&out); err != nil {
@@ -124,7 +138,9 @@ func TestFilledBlankHasTheStyleAndSizeOfItsLine(t *testing.T) { // [O16]
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !slices.ContainsFunc(overlays[0].Texts, func(x pades.Text) bool { return x.Text == "28" && x.Italic == isItalic && (x.Size == 14) == isItalic }) {
+		if !slices.ContainsFunc(overlays[0].Texts, func(x pades.Text) bool {
+			return x.Text == "28" && x.Italic == isItalic && (x.Size == 14) == isItalic
+		}) {
 			t.Errorf("italic at 14 points: %t, but drawn as %+v", isItalic, overlays[0].Texts)
 		}
 	}

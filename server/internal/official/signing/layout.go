@@ -23,9 +23,18 @@ func rectOf(a official.Anchor) pades.Rect {
 func layOut(r Request, signerName string) (fields []pades.Field) {
 	anchors := r.Version.Anchors
 	at := r.Time.In(workday.VietnamTimeZone)
-	place := map[official.SignerRole]official.Anchor{official.SecretarySigner: anchors.Secretary, official.ChairSigner: anchors.Chair, official.Seal: anchors.Seal}[r.Role]
+	place := map[official.SignerRole]official.Anchor{
+		official.SecretarySigner: anchors.Secretary,
+		official.ChairSigner:     anchors.Chair,
+		official.Seal:            anchors.Seal,
+	}[r.Role]
 	f := pades.Field{SignerName: signerName, Time: at, Page: max(place.Page, 1)}
-	caption := pades.Text{Rect: rectOf(place), Text: "Ký số bởi:\n" + signerName + "\n" + datefmt.Stamp(at), Size: captionFontSize, Color: blue}
+	caption := pades.Text{
+		Rect:  rectOf(place),
+		Text:  "Ký số bởi:\n" + signerName + "\n" + datefmt.Stamp(at),
+		Size:  captionFontSize,
+		Color: blue,
+	}
 	if r.Role == official.Seal {
 		if page, texts := numberAndDate(anchors, r.Version.Number); texts != nil {
 			fields = append(fields, pades.Field{SignerName: signerName, Time: at, Page: page, Texts: texts})
@@ -58,7 +67,13 @@ func numberAndDate(a official.Anchors, n official.Number) (page int, texts []pad
 	}{{a.Number, n.Text(""), false}, {a.Day, day, true}, {a.Month, month, true}, {a.Year, year, true}} {
 		if blank.Page > 0 {
 			page = blank.Page
-			texts = append(texts, pades.Text{Rect: rectOf(blank.Anchor), Text: blank.text, Size: letterheadFontSize, Italic: blank.isDate, AlignRight: !blank.isDate})
+			texts = append(texts, pades.Text{
+				Rect:       rectOf(blank.Anchor),
+				Text:       blank.text,
+				Size:       letterheadFontSize,
+				Italic:     blank.isDate,
+				AlignRight: !blank.isDate,
+			})
 		}
 	}
 	return page, texts

@@ -46,7 +46,13 @@ func AssignRoles(bindings map[string]roster.Certificate, kind official.Kind, v o
 			return nil, refuse(protocol.CodeCertificateReused)
 		}
 		counted[bound.Fingerprint] = true
-		out = append(out, official.Signature{Role: role, Name: s.SignerName, Issuer: s.Issuer, Trusted: s.Trusted, Timestamped: areTimestamped})
+		out = append(out, official.Signature{
+			Role:        role,
+			Name:        s.SignerName,
+			Issuer:      s.Issuer,
+			Trusted:     s.Trusted,
+			Timestamped: areTimestamped,
+		})
 		missing = slices.DeleteFunc(missing, func(r official.SignerRole) bool { return r == role })
 	}
 	for i, s := range added {
@@ -58,7 +64,11 @@ func AssignRoles(bindings map[string]roster.Certificate, kind official.Kind, v o
 }
 
 // chooseRole returns the preferred role if it is missing and fits, or else the first that does, or "".
-func chooseRole(missing []official.SignerRole, preferred official.SignerRole, fits func(official.SignerRole) bool) (out official.SignerRole) {
+func chooseRole(
+	missing []official.SignerRole,
+	preferred official.SignerRole,
+	fits func(official.SignerRole) bool,
+) (out official.SignerRole) {
 	for _, role := range missing {
 		if fits(role) && (out == "" || role == preferred) {
 			out = role
@@ -77,7 +87,9 @@ func holderOf(v official.Version, role official.SignerRole) (roster.PersonID, or
 
 // propose returns the binding that a signature probably lacks.
 func propose(v official.Version, missing []official.SignerRole, preferred official.SignerRole, s signature.Added) roster.Certificate {
-	byName := chooseRole(missing, preferred, func(r official.SignerRole) bool { return roster.SubjectResembles(s.SignerName, v.Signers.Of(r).Name) })
+	byName := chooseRole(missing, preferred, func(r official.SignerRole) bool {
+		return roster.SubjectResembles(s.SignerName, v.Signers.Of(r).Name)
+	})
 	c := roster.Certificate{Fingerprint: roster.FingerprintOf(s.Certificate)}
 	c.Person, c.Unit = holderOf(v, cmp.Or(byName, chooseRole(missing, preferred, func(official.SignerRole) bool { return true })))
 	if subject, ok := text.CleanLine(s.SignerName, 0, org.MaxText); ok {

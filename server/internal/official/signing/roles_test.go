@@ -44,7 +44,10 @@ func TestAssignRoles(t *testing.T) {
 		}
 		var v official.Version
 		v.Issuing.Issuer = "committee"
-		v.Signers = official.Signers{Secretary: official.Signer{Person: "van", Name: "Vân"}, Chair: official.Signer{Person: c.chair, Name: "Hùng"}}
+		v.Signers = official.Signers{
+			Secretary: official.Signer{Person: "van", Name: "Vân"},
+			Chair:     official.Signer{Person: c.chair, Name: "Hùng"},
+		}
 		signatures, err := AssignRoles(bindings, official.Minutes, v, official.ChairSigner, added)
 		var got []string
 		for _, s := range signatures {

@@ -49,18 +49,36 @@ var (
 // approvedMinutes returns minutes of two pages, and their version with number 7.
 func approvedMinutes(t *testing.T) ([]byte, official.Version) {
 	t.Helper()
-	doc := decree30.Document{Title: "Biên bản", Created: now, Kind: "BIÊN BẢN", Subject: []string{"Phiên họp thường kỳ"}, Recipients: []string{"Các thành viên", "Lưu: VT"},
-		Head: decree30.Head{Issuer: []string{"ỦY BAN NHÂN DÂN", "XÃ TÂN MINH"}, Number: "……/BB-UBND", PlaceAndDate: "Tân Minh, ngày …… tháng …… năm 20……"},
-		Body: decree30.Paragraphs(strings.Repeat("Biểu quyết: 7 tán thành.\n", 28)),
-		Left: decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: "Trần Thu Vân"}, Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: "Nguyễn Văn Hùng"}}
+	doc := decree30.Document{
+		Title:      "Biên bản",
+		Created:    now,
+		Kind:       "BIÊN BẢN",
+		Subject:    []string{"Phiên họp thường kỳ"},
+		Recipients: []string{"Các thành viên", "Lưu: VT"},
+		Head: decree30.Head{
+			Issuer:       []string{"ỦY BAN NHÂN DÂN", "XÃ TÂN MINH"},
+			Number:       "……/BB-UBND",
+			PlaceAndDate: "Tân Minh, ngày …… tháng …… năm 20……",
+		},
+		Body:  decree30.Paragraphs(strings.Repeat("Biểu quyết: 7 tán thành.\n", 28)),
+		Left:  decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: "Trần Thu Vân"},
+		Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: "Nguyễn Văn Hùng"},
+	}
 	var file bytes.Buffer
 	a, err := doc.PDFForSigning(&file)
 	if err != nil {
 		t.Fatal(err)
 	}
 	type anchor = official.Anchor
-	return file.Bytes(), official.Version{Number: official.Number{Serial: 7, Date: "2027-02-05"}, Anchors: official.Anchors{Secretary: anchor(a.Secretary),
-		Chair: anchor(a.Chair), Seal: anchor(a.Seal), Number: anchor(a.Number), Day: anchor(a.Day), Month: anchor(a.Month), Year: anchor(a.Year)}}
+	return file.Bytes(), official.Version{Number: official.Number{Serial: 7, Date: "2027-02-05"}, Anchors: official.Anchors{
+		Secretary: anchor(a.Secretary),
+		Chair:     anchor(a.Chair),
+		Seal:      anchor(a.Seal),
+		Number:    anchor(a.Number),
+		Day:       anchor(a.Day),
+		Month:     anchor(a.Month),
+		Year:      anchor(a.Year),
+	}}
 }
 
 // sign signs in a session, and checks the result as the server does.
@@ -152,7 +170,14 @@ func TestSignedFilesArePDFA2b(t *testing.T) {
 	out := runProgram(t, "verapdf", "--flavour", "2b", "--format", "text", "--verbose",
 		signtest.WriteFile(t, "images.pdf", fullySigned(t, signtest.SignatureImage(), signtest.SealImage())),
 		signtest.WriteFile(t, "captions.pdf", fullySigned(t, nil, nil)),
-		signtest.WriteFile(t, "missing-glyphs.pdf", sign(t, file, v, official.ChairSigner, signtest.New("会议 Nguyễn", signtest.ECDSA()), nil)),
+		signtest.WriteFile(t, "missing-glyphs.pdf", sign(
+			t,
+			file,
+			v,
+			official.ChairSigner,
+			signtest.New("会议 Nguyễn", signtest.ECDSA()),
+			nil,
+		)),
 		signtest.WriteFile(t, "invisible.pdf", sign(t, file, official.Version{}, official.ChairSigner, chair, nil)))
 	if strings.Count(out, "PASS ") != 4 {
 		t.Error(out)
@@ -163,8 +188,19 @@ func signWithPyHanko(t *testing.T, id signtest.Identity, file []byte, options ..
 	t.Helper()
 	requireCondaProgram(t, "pyhanko")
 	out := filepath.Join(t.TempDir(), "out.pdf")
-	runProgram(t, "pyhanko", slices.Concat([]string{"sign", "addsig", "--field", fmt.Sprintf("2/100,100,250,160/Sig%d", len(file))}, options,
-		[]string{"pkcs12", "--passfile", signtest.WriteFile(t, "password", []byte(signtest.Password)), signtest.WriteFile(t, "in.pdf", file), out, id.WritePKCS12(t)})...)
+	runProgram(
+		t,
+		"pyhanko",
+		slices.Concat([]string{"sign", "addsig", "--field", fmt.Sprintf("2/100,100,250,160/Sig%d", len(file))}, options,
+			[]string{
+				"pkcs12",
+				"--passfile",
+				signtest.WriteFile(t, "password", []byte(signtest.Password)),
+				signtest.WriteFile(t, "in.pdf", file),
+				out,
+				id.WritePKCS12(t),
+			})...,
+	)
 	signed, err := os.ReadFile(out)
 	if err != nil {
 		t.Fatal(err)
@@ -209,19 +245,37 @@ func TestBeginRefusals(t *testing.T) {
 		"no certificate":      {nil, nil, protocol.CodeCertificateWeak},
 		"not an image":        {chair.Chain(), file[:100], protocol.CodeSignatureImage},
 	} {
-		_, err := Begin(t.Context(), pool, Request{File: file, Version: v, Role: official.ChairSigner, Certificates: c.chain, Image: c.image, Time: now})
+		_, err := Begin(t.Context(), pool, Request{
+			File:         file,
+			Version:      v,
+			Role:         official.ChairSigner,
+			Certificates: c.chain,
+			Image:        c.image,
+			Time:         now,
+		})
 		wantRefusal(t, name, err, c.want)
 	}
 }
 
 func TestSignatureOfAnotherKeyIsRefused(t *testing.T) {
 	file, v := approvedMinutes(t)
-	s, err := Begin(t.Context(), pool, Request{File: file, Version: v, Role: official.SecretarySigner, Certificates: secretary.Chain(), Time: now})
+	s, err := Begin(t.Context(), pool, Request{
+		File:         file,
+		Version:      v,
+		Role:         official.SecretarySigner,
+		Certificates: secretary.Chain(),
+		Time:         now,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	digest, _ := s.Progress()
-	wantRefusal(t, "another key", s.Attach(t.Context(), protocol.SignedDigest{Digest: digest, Signature: office.Sign(digest)}), protocol.CodeSignatureInvalid)
+	wantRefusal(
+		t,
+		"another key",
+		s.Attach(t.Context(), protocol.SignedDigest{Digest: digest, Signature: office.Sign(digest)}),
+		protocol.CodeSignatureInvalid,
+	)
 }
 
 // withReplacedPageContent appends an incremental update that replaces the content of page 1.
@@ -247,10 +301,14 @@ func TestVerifyRefusals(t *testing.T) {
 		"not signed":                {file, file, protocol.CodeSignatureMissing},
 		"only a newline added":      {signed, append(slices.Clone(signed), '\n'), protocol.CodeSignatureMissing},
 		"signed from an older file": {signed, sign(t, file, v, official.ChairSigner, chair, nil), protocol.CodeSignedFileDiffers},
-		"changed, then signed":      {file, sign(t, withReplacedPageContent(file), v, official.ChairSigner, chair, nil), protocol.CodeSignedFileDiffers},
-		"signed, then changed":      {file, withReplacedPageContent(signed), protocol.CodeSignedFileDiffers},
-		"signed bytes changed":      {file, tampered, protocol.CodeSignatureInvalid},
-		"data after the end":        {file, append(slices.Clone(signed), "more"...), protocol.CodeSignatureInvalid},
+		"changed, then signed": {
+			file,
+			sign(t, withReplacedPageContent(file), v, official.ChairSigner, chair, nil),
+			protocol.CodeSignedFileDiffers,
+		},
+		"signed, then changed": {file, withReplacedPageContent(signed), protocol.CodeSignedFileDiffers},
+		"signed bytes changed": {file, tampered, protocol.CodeSignatureInvalid},
+		"data after the end":   {file, append(slices.Clone(signed), "more"...), protocol.CodeSignatureInvalid},
 	} {
 		_, err := Verify(t.Context(), pool, c.current, c.uploaded, now)
 		wantRefusal(t, name, err, c.want)
@@ -265,7 +323,13 @@ func TestSignatureThatForbidsChangesIsFinal(t *testing.T) {
 	if added, err := Verify(t.Context(), pool, file, signed, now); err != nil || added[0].Final {
 		t.Errorf("an ordinary signature: %+v, %v", added, err)
 	}
-	s, err := Begin(t.Context(), certifyingWorker{pool}, Request{File: file, Version: v, Role: official.ChairSigner, Certificates: chair.Chain(), Time: now})
+	s, err := Begin(t.Context(), certifyingWorker{pool}, Request{
+		File:         file,
+		Version:      v,
+		Role:         official.ChairSigner,
+		Certificates: chair.Chain(),
+		Time:         now,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

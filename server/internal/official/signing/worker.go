@@ -20,7 +20,10 @@ var (
 	// ValidationDataJob runs pades.AddValidationData with a trust.ValidationData, and TimestampJob runs pades.PrepareTimestamp.
 	// Both refuse with document.CodeBroken.
 	ValidationDataJob = document.Job{Name: "add validation data", Do: addValidationData}
-	TimestampJob      = document.Job{Name: "prepare timestamp", Do: func(file, _ []byte) ([]byte, error) { return refuseAsBroken(pades.PrepareTimestamp(file)) }}
+	TimestampJob      = document.Job{
+		Name: "prepare timestamp",
+		Do:   func(file, _ []byte) ([]byte, error) { return refuseAsBroken(pades.PrepareTimestamp(file)) },
+	}
 	// OverlayJob runs pades.AddOverlays. It refuses with protocol.CodeTextUnusable.
 	OverlayJob = document.Job{Name: "add overlays", Do: addOverlays}
 )

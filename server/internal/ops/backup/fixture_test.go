@@ -86,7 +86,10 @@ func writeTestFile(t testing.TB, path, content string) {
 func (r *testRoom) upload(content []byte, pages int) (hash string) {
 	r.t.Helper()
 	hash = must(r.blobs.Put(r.t.Context(), bytes.NewReader(content), 1<<30)).Hash
-	noErr(r.t, r.db.Documents().PutDocument(r.t.Context(), document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, pages)}}))
+	noErr(r.t, r.db.Documents().PutDocument(r.t.Context(), document.Record{
+		Hash: hash,
+		Info: document.Info{PageSizes: make([]document.Size, pages)},
+	}))
 	return hash
 }
 
@@ -101,7 +104,12 @@ func (r *testRoom) appendEvents(n int) {
 	batch := engine.LogWriteBatch{Owner: "meeting/m"}
 	for range n {
 		r.seq++
-		batch.Entries = append(batch.Entries, engine.LogEntry{Stream: "meeting/m", Seq: r.seq, At: time.UnixMilli(5000), Body: []byte(eventText)})
+		batch.Entries = append(batch.Entries, engine.LogEntry{
+			Stream: "meeting/m",
+			Seq:    r.seq,
+			At:     time.UnixMilli(5000),
+			Body:   []byte(eventText),
+		})
 	}
 	noErr(r.t, r.db.Log().Append(r.t.Context(), batch))
 }

@@ -111,7 +111,10 @@ func hmacSHA256(key []byte, message string) []byte {
 }
 
 func (k *RecoveryKey) serverKey() serverKey {
-	return serverKey{Recipient: k.identity.Recipient().String(), SigningSeed: hmacSHA256([]byte(k.identity.String()), "phonghop backup seed")}
+	return serverKey{
+		Recipient:   k.identity.Recipient().String(),
+		SigningSeed: hmacSHA256([]byte(k.identity.String()), "phonghop backup seed"),
+	}
 }
 
 func (k serverKey) signingKey() ed25519.PrivateKey {
@@ -218,7 +221,9 @@ func ReplaceKey(dataDir string) (*RecoveryKey, error) {
 	keyMu.Lock()
 	defer keyMu.Unlock()
 	if _, err := LoadUnconfirmedKey(dataDir); err == nil {
-		return nil, errors.New("the server still holds the current key: store it (backup-key show) and confirm that (backup-key confirm) first")
+		return nil, errors.New(
+			"the server still holds the current key: store it (backup-key show) and confirm that (backup-key confirm) first",
+		)
 	}
 	return createKey(dataDir)
 }

@@ -82,7 +82,8 @@ func (b *Backup) load() (err error) {
 	b.Created = b.manifest.Created
 	b.KeyID = keyID(b.manifest.SignerPublicKey)
 	if b.key != nil && b.key.serverKey().signerPublicKeyHex() != b.manifest.SignerPublicKey {
-		return fmt.Errorf("%w: it names the key %s, and this key is %s", ErrWrongKey, b.KeyID, keyID(b.key.serverKey().signerPublicKeyHex()))
+		return fmt.Errorf("%w: it names the key %s, and this key is %s",
+			ErrWrongKey, b.KeyID, keyID(b.key.serverKey().signerPublicKeyHex()))
 	}
 	return nil
 }
@@ -115,7 +116,8 @@ func findNewestManifestPath(dir string, key *RecoveryKey) (string, error) {
 		series := filepath.Join(dir, e.Name())
 		if m := newestManifest(os.DirFS(series), signer); m != nil {
 			path = filepath.Join(series, m.Name+manifestSuffix)
-			choices = append(choices, fmt.Sprintf("%s (key %s, last backup %s)", series, keyID(m.SignerPublicKey), m.Created.Format(time.RFC3339)))
+			choices = append(choices, fmt.Sprintf("%s (key %s, last backup %s)",
+				series, keyID(m.SignerPublicKey), m.Created.Format(time.RFC3339)))
 		}
 	}
 	switch {

@@ -27,8 +27,15 @@ func (s *Scheduler) State() protocol.Backups {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return protocol.Backups{Folder: s.BackupDir, WithinData: within, SameDisk: s.isOnDataDisk, Running: s.servedRequestCount < s.requestCount,
-		Last: last, Problem: string(problem), Backups: slices.Clone(s.listed)}
+	return protocol.Backups{
+		Folder:     s.BackupDir,
+		WithinData: within,
+		SameDisk:   s.isOnDataDisk,
+		Running:    s.servedRequestCount < s.requestCount,
+		Last:       last,
+		Problem:    string(problem),
+		Backups:    slices.Clone(s.listed),
+	}
 }
 
 // serveRequests makes one backup for all requests so far, and reports whether there were any.

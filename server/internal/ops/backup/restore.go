@@ -270,7 +270,10 @@ func newestManifest(fsys fs.FS, signer string) (newest *manifest) {
 			continue
 		}
 		m, err := readManifest(fsys, e.Name())
-		if err == nil && e.Name() == m.Name+manifestSuffix && (signer == "" || m.SignerPublicKey == signer) && (newest == nil || m.Seq > newest.Seq) {
+		if err == nil &&
+			e.Name() == m.Name+manifestSuffix &&
+			(signer == "" || m.SignerPublicKey == signer) &&
+			(newest == nil || m.Seq > newest.Seq) {
 			newest = m
 		}
 	}

@@ -80,8 +80,12 @@ func TestBackupReportsMissingDocuments(t *testing.T) {
 
 func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
 	r := newRoom(t)
-	sqlitetest.Alter(t, r.dataDir, `INSERT INTO session (token_hash, public_id, person, device, device_name, shared, started_at, expires_at, pending_wipe)
-		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`)
+	sqlitetest.Alter(
+		t,
+		r.dataDir,
+		`INSERT INTO session (token_hash, public_id, person, device, device_name, shared, started_at, expires_at, pending_wipe)
+		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`,
+	)
 	file, _ := r.writeBackupFile()
 	if left := must(r.restore(file).db.Accounts().Sessions(t.Context(), "p")); len(left) != 1 || left[0].PendingWipe != "all" {
 		t.Errorf("sessions after the restore: %+v", left)
@@ -97,7 +101,16 @@ func TestBackupsContainNoPlaintext(t *testing.T) {
 	stored := readTree(t, s.BackupDir)
 	stored["manual"] = must(os.ReadFile(file))
 	for name, content := range stored {
-		for _, secret := range []string{documentText, tlsKey, "confidential", r.documentHash, r.documentHash[:16], "SQLite format", "AGE-SECRET", "authority"} {
+		for _, secret := range []string{
+			documentText,
+			tlsKey,
+			"confidential",
+			r.documentHash,
+			r.documentHash[:16],
+			"SQLite format",
+			"AGE-SECRET",
+			"authority",
+		} {
 			if strings.Contains(name+string(content), secret) {
 				t.Errorf("%s contains %q", name, secret)
 			}
@@ -150,7 +163,11 @@ func TestManualRecoveryWithAge(t *testing.T) {
 func TestOpenVoteIsLeftOut(t *testing.T) {
 	r := newRoom(t)
 	for _, vote := range []string{"m/i/closed", "m/i/open"} {
-		must(r.ballotStore.Create(t.Context(), ballotbox.Box{Vote: vote, PrivateKey: []byte("private key of " + vote), PublicKey: []byte("q")}))
+		must(r.ballotStore.Create(t.Context(), ballotbox.Box{
+			Vote:       vote,
+			PrivateKey: []byte("private key of " + vote),
+			PublicKey:  []byte("q"),
+		}))
 		noErr(t, r.ballotStore.Allocate(t.Context(), vote, []byte("{}"), 1, 5))
 	}
 	must(r.ballotStore.Seal(t.Context(), "m/i/closed"))
@@ -345,7 +362,9 @@ func TestKeyLifecycle(t *testing.T) {
 		}
 	}
 	_, err := LoadUnconfirmedKey(data)
-	if !errors.Is(err, ErrKeyNotOnServer) || must(EnsureKey(data)) || must(loadKey(data)).signerPublicKeyHex() != key.serverKey().signerPublicKeyHex() {
+	if !errors.Is(err, ErrKeyNotOnServer) ||
+		must(EnsureKey(data)) ||
+		must(loadKey(data)).signerPublicKeyHex() != key.serverKey().signerPublicKeyHex() {
 		t.Errorf("after Confirm: %v, or the key has changed", err)
 	}
 	printed := regexp.MustCompile(`(?s)<pre>(.*?)</pre>`).FindStringSubmatch(string(must(key.Sheet("R", "").HTML())))[1]

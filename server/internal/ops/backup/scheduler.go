@@ -125,7 +125,12 @@ func (s *Scheduler) Run(ctx context.Context) {
 	runPeriodically(ctx, func() {
 		problem, err := s.updateOverdueStatus()
 		if problem != reported && problem != OK {
-			s.Log.Error("backups are not being made; meetings continue", "problem", string(problem), "folder", s.BackupDir, "do", adviceByProblem[problem], "err", err)
+			s.Log.Error("backups are not being made; meetings continue",
+				"problem", string(problem),
+				"folder", s.BackupDir,
+				"do", adviceByProblem[problem],
+				"err", err,
+			)
 		}
 		if now := IsKeyUnconfirmed(s.DataDir); problem != reported || now != unconfirmed {
 			reported = problem
@@ -395,9 +400,17 @@ func (s *Scheduler) write(ctx context.Context, now time.Time, full bool) (Report
 }
 
 func (s *Scheduler) logReport(r Report) {
-	s.Log.Info("backup written", "file", filepath.Join(s.series.dir(), s.series.state.LastBackupName+manifestSuffix), "documents", r.DocumentCount, "bytes", r.WrittenBytes)
+	s.Log.Info("backup written",
+		"file", filepath.Join(s.series.dir(), s.series.state.LastBackupName+manifestSuffix),
+		"documents", r.DocumentCount,
+		"bytes", r.WrittenBytes,
+	)
 	if r.MissingDocuments > 0 {
-		s.Log.Warn("documents are neither in the data folder nor in the backup; unless they are in an S3 store, run verify-log to list them", "count", r.MissingDocuments)
+		s.Log.Warn(
+			"documents are neither in the data folder nor in the backup; unless they are in an S3 store, run verify-log to list them",
+			"count",
+			r.MissingDocuments,
+		)
 	}
 	if r.BallotsDamaged {
 		s.Log.Error("ballots.db is damaged and was left out of the backup; restart the server to set it aside")
@@ -415,7 +428,10 @@ func (s *Scheduler) deleteOldBackups(ctx context.Context, full bool) error {
 	if full {
 		bad := s.series.damagedSnapshots(ctx)
 		if len(bad) > 0 {
-			s.Log.Warn("deleting backups that were damaged after they were written; check the disk", "folder", s.series.dir(), "count", len(bad))
+			s.Log.Warn("deleting backups that were damaged after they were written; check the disk",
+				"folder", s.series.dir(),
+				"count", len(bad),
+			)
 		}
 		if err := s.series.remove(bad); err != nil {
 			return err

@@ -31,7 +31,10 @@ type testScheduler struct {
 func (r *testRoom) scheduler(folder string) *testScheduler {
 	s := &testScheduler{}
 	s.Scheduler = &Scheduler{
-		DataDir: r.dataDir, BackupDir: folder, RoomID: must(r.db.RoomID(r.t.Context())), Log: slog.New(slog.DiscardHandler),
+		DataDir:   r.dataDir,
+		BackupDir: folder,
+		RoomID:    must(r.db.RoomID(r.t.Context())),
+		Log:       slog.New(slog.DiscardHandler),
 		Activity: func() Activity {
 			return Activity{s.simulatedSitting.Load(), r.db.CommitCount(), s.urgentChanges.Load()}
 		},
@@ -61,14 +64,20 @@ func (s *testScheduler) run(t *testing.T) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	running.Go(func() { s.Run(ctx) })
-	stop = func() { cancel(); running.Wait() }
+	stop = func() {
+		cancel()
+		running.Wait()
+	}
 	t.Cleanup(stop)
 	return stop
 }
 
 func (s *testScheduler) failWith(fault func() error) { s.injectedFault.Store(&fault) }
 
-func advanceFakeClock(d time.Duration) { time.Sleep(d); synctest.Wait() }
+func advanceFakeClock(d time.Duration) {
+	time.Sleep(d)
+	synctest.Wait()
+}
 
 const (
 	threePollIntervals = 3 * pollInterval
@@ -79,7 +88,8 @@ const (
 func (s *testScheduler) wantStatus(t *testing.T, when string, written uint64, problem Problem) {
 	t.Helper()
 	if _, got := s.Status(); loadScheduleState(s.DataDir).LastBackupSeq != written || got != problem {
-		t.Fatalf("%s: %d backups and problem %q, want %d and %q (%v)", when, loadScheduleState(s.DataDir).LastBackupSeq, got, written, problem, s.lastErr)
+		t.Fatalf("%s: %d backups and problem %q, want %d and %q (%v)",
+			when, loadScheduleState(s.DataDir).LastBackupSeq, got, written, problem, s.lastErr)
 	}
 }
 
@@ -131,7 +141,10 @@ func TestChangeDuringABackupGetsItsOwn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s := startSchedule(t)
 		change := sync.OnceFunc(func() { r.appendEvents(1) })
-		s.failWith(func() error { change(); return nil })
+		s.failWith(func() error {
+			change()
+			return nil
+		})
 		s.RequestBackup()
 		advanceFakeClock(changeDelay + 2*threePollIntervals)
 		s.wantStatus(t, "after the change", 3, OK)
@@ -233,7 +246,10 @@ func TestUnresponsiveNetworkShareIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		_, s := startSchedule(t)
 		release := make(chan struct{})
-		s.failWith(func() error { <-release; return nil })
+		s.failWith(func() error {
+			<-release
+			return nil
+		})
 		s.urgentChanges.Add(1)
 		advanceFakeClock(stallTimeout + 2*threePollIntervals)
 		_, problem := s.Status()
@@ -461,7 +477,10 @@ func TestGarbageCollectionKeepsWhatIsReferenced(t *testing.T) {
 		writeTestFile(t, filepath.Join(s.series.dir(), name), "")
 	}
 	manual := make(chan string)
-	go func() { file, _ := r.writeBackupFile(); manual <- file }()
+	go func() {
+		file, _ := r.writeBackupFile()
+		manual <- file
+	}()
 	for range latestBackupsKept - 1 {
 		s.backUpOnce(t, true)
 	}

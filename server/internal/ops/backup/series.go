@@ -99,7 +99,8 @@ func (s *backupSeries) fs() fs.FS   { return os.DirFS(s.dir()) }
 // switchToNewDirectory switches to a new backup directory. The files in the previous directory are kept.
 func (s *backupSeries) switchToNewDirectory(room string) {
 	*s.state = scheduleState{
-		SeriesDirName: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signerPublicKeyHex(),
+		SeriesDirName:              "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8),
+		Signer:                     s.key.signerPublicKeyHex(),
 		ServerStartsSinceLastCheck: s.state.ServerStartsSinceLastCheck,
 	}
 	s.backups = nil
@@ -355,7 +356,9 @@ func (s *backupSeries) collectGarbage() error {
 	}
 	return fs.WalkDir(s.fs(), ".", func(name string, d fs.DirEntry, err error) error {
 		s.onProgress()
-		isBackupFile := documentFilePattern.MatchString(name) || snapshotNamePattern.MatchString(name) || strings.HasSuffix(name, tempFileSuffix)
+		isBackupFile := documentFilePattern.MatchString(name) ||
+			snapshotNamePattern.MatchString(name) ||
+			strings.HasSuffix(name, tempFileSuffix)
 		if err != nil || d.IsDir() || used[name] || !isBackupFile {
 			return err
 		}

@@ -87,7 +87,9 @@ func (j *backupJob) run(ctx context.Context, temp string) error {
 		}
 	}
 	j.report.DocumentCount = len(j.manifest.Documents)
-	j.manifest.Snapshot, err = j.encryptAndStore(ctx, j.manifest.Name+snapshotSuffix, func(w io.Writer) error { return j.writeSnapshot(ctx, temp, w) })
+	j.manifest.Snapshot, err = j.encryptAndStore(ctx, j.manifest.Name+snapshotSuffix, func(w io.Writer) error {
+		return j.writeSnapshot(ctx, temp, w)
+	})
 	return err
 }
 
@@ -134,7 +136,10 @@ var (
 
 // belongsInSnapshot reports whether a snapshot may hold a file of this name.
 func belongsInSnapshot(name string) bool {
-	return name == sqlite.FileName || name == ballots.FileName || name == secretkey.FileName || certificatePathPattern.MatchString(name) && fs.ValidPath(name)
+	return name == sqlite.FileName ||
+		name == ballots.FileName ||
+		name == secretkey.FileName ||
+		certificatePathPattern.MatchString(name) && fs.ValidPath(name)
 }
 
 func pathOfDocument(dataDir, hash string) string {

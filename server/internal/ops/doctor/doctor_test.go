@@ -24,8 +24,14 @@ import (
 func newTestDoctor(runs *int, disk chan struct{}) *Doctor {
 	return &Doctor{now: time.Now, runningCheckIDs: map[string]bool{}, checks: func() []check {
 		return []check{
-			{"version", func(context.Context) Finding { *runs++; return okFinding("version", "same", "1") }, protocol.HealthCheckUnknown},
-			{"writing", func(context.Context) Finding { <-disk; return okFinding("writing", "fast", 1) }, protocol.HealthCheckBad},
+			{"version", func(context.Context) Finding {
+				*runs++
+				return okFinding("version", "same", "1")
+			}, protocol.HealthCheckUnknown},
+			{"writing", func(context.Context) Finding {
+				<-disk
+				return okFinding("writing", "fast", 1)
+			}, protocol.HealthCheckBad},
 		}
 	}}
 }
@@ -114,12 +120,18 @@ func TestDiagnosePrefersServerResults(t *testing.T) {
 			return
 		}
 		_ = json.NewEncoder(w).Encode(protocol.HealthReport{Checks: []protocol.HealthCheck{
-			{ID: "port", State: stateBad, Summary: r.URL.RawQuery}, {ID: "backup", State: stateBad, Summary: r.URL.RawQuery}, {ID: "database", State: stateUnknown, Summary: "?"},
+			{ID: "port", State: stateBad, Summary: r.URL.RawQuery},
+			{ID: "backup", State: stateBad, Summary: r.URL.RawQuery},
+			{ID: "database", State: stateUnknown, Summary: "?"},
 		}})
 	}))
 	defer room.Close()
 	dir := t.TempDir()
-	got, err := Diagnose(t.Context(), Config{DataDir: dir, ListenAddr: room.Listener.Addr().String(), ProgramVersion: "phonghop-server 1.0", Now: time.Now}, English)
+	got, err := Diagnose(
+		t.Context(),
+		Config{DataDir: dir, ListenAddr: room.Listener.Addr().String(), ProgramVersion: "phonghop-server 1.0", Now: time.Now},
+		English,
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -206,7 +218,12 @@ func TestBackupCheckCreatesNoFolder(t *testing.T) {
 func TestFormatTable(t *testing.T) {
 	r := protocol.HealthReport{Checked: today, Version: "phonghop-server 1.0", Checks: []protocol.HealthCheck{
 		{ID: "version", State: stateGood, Summary: "Version 1.0."},
-		{ID: "disk", State: stateWarning, Summary: "The data disk has only 812 MB free.", Advice: "Free up space, or move the backups to another disk (--backups)."},
+		{
+			ID:      "disk",
+			State:   stateWarning,
+			Summary: "The data disk has only 812 MB free.",
+			Advice:  "Free up space, or move the backups to another disk (--backups).",
+		},
 		{ID: "database", State: stateUnknown, Summary: "The database is hidden.", Advice: "Use sudo."},
 		{ID: "backup", State: stateUnknown, Summary: "The backups are hidden.", Advice: "Use sudo."},
 		{ID: "port", State: stateBad, Summary: "Port 8443 is in use."},

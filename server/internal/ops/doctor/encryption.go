@@ -116,9 +116,12 @@ func findMount(root fs.FS, folder string) (number, source string) {
 func isEncryptedDevice(root fs.FS, device string) bool {
 	uuid, _ := fs.ReadFile(root, device+"/dm/uuid")
 	// CRYPT-VERITY and CRYPT-INTEGRITY do not encrypt.
-	if slices.ContainsFunc([]string{"CRYPT-LUKS", "CRYPT-PLAIN", "CRYPT-BITLK"}, func(kind string) bool { return strings.HasPrefix(string(uuid), kind) }) {
+	if slices.ContainsFunc([]string{"CRYPT-LUKS", "CRYPT-PLAIN", "CRYPT-BITLK"}, func(kind string) bool {
+		return strings.HasPrefix(string(uuid), kind)
+	}) {
 		return true
 	}
 	lower, _ := fs.ReadDir(root, device+"/slaves")
-	return len(lower) > 0 && !slices.ContainsFunc(lower, func(e fs.DirEntry) bool { return !isEncryptedDevice(root, path.Join("sys/class/block", e.Name())) })
+	return len(lower) > 0 &&
+		!slices.ContainsFunc(lower, func(e fs.DirEntry) bool { return !isEncryptedDevice(root, path.Join("sys/class/block", e.Name())) })
 }

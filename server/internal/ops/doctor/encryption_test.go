@@ -28,8 +28,16 @@ func TestDetectLUKS(t *testing.T) {
 		root[name] = &fstest.MapFile{Data: []byte(data)}
 	}
 	for folder, want := range map[string]diskEncryption{
-		"/var/lib/phonghop": encryptionOff, "/luks": encryptionOn, "/luks/room": encryptionOn, "/luks2": encryptionOff, "/lvm on luks/room": encryptionOn,
-		"/partly": encryptionOff, "/btrfs": encryptionOn, "/verity": encryptionOff, "/luks/share/room": encryptionUnknown, "/hidden": encryptionOff,
+		"/var/lib/phonghop": encryptionOff,
+		"/luks":             encryptionOn,
+		"/luks/room":        encryptionOn,
+		"/luks2":            encryptionOff,
+		"/lvm on luks/room": encryptionOn,
+		"/partly":           encryptionOff,
+		"/btrfs":            encryptionOn,
+		"/verity":           encryptionOff,
+		"/luks/share/room":  encryptionUnknown,
+		"/hidden":           encryptionOff,
 	} {
 		if got := detectLUKS(root, folder); got != want {
 			t.Errorf("%s: %s, want %s", folder, got, want)
@@ -41,7 +49,13 @@ func TestDetectLUKS(t *testing.T) {
 }
 
 func TestParseBitLockerStatus(t *testing.T) {
-	for value, want := range map[string]diskEncryption{"1\r\n": encryptionOn, "2\r\n": encryptionOff, "5\r\n": encryptionOff, "0\r\n": encryptionUnknown, "": encryptionUnknown} {
+	for value, want := range map[string]diskEncryption{
+		"1\r\n": encryptionOn,
+		"2\r\n": encryptionOff,
+		"5\r\n": encryptionOff,
+		"0\r\n": encryptionUnknown,
+		"":      encryptionUnknown,
+	} {
 		if got := parseBitLockerStatus(value); got != want {
 			t.Errorf("%q: %s, want %s", value, got, want)
 		}

@@ -41,14 +41,19 @@ var (
 	lanAddr       = pki.LocalAddr{Addr: netip.MustParseAddr("192.168.1.10")}
 	virtualAddr   = pki.LocalAddr{Addr: netip.MustParseAddr("172.17.0.1"), IsVirtual: true}
 	linkLocalAddr = pki.LocalAddr{Addr: netip.MustParseAddr("169.254.7.9")}
-	roomProbe     = portProbeResult{addr: "127.0.0.1:8443", server: protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"}}
+	roomProbe     = portProbeResult{
+		addr:   "127.0.0.1:8443",
+		server: protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1", Program: "phonghop-server 1.0"},
+	}
 	allOCRTools   = ocr.Capabilities{Tesseract: true, HasVietnamese: true, HasSandbox: true}
 	allConverters = office.Capabilities{LibreOffice: true, HasHEICDecoder: true, HasSandbox: true, HasFaketime: true, HasCarlitoFont: true}
 )
 
 // institutionCert returns an institution's certificate for one host name.
 func institutionCert(from, until time.Time) []*x509.Certificate {
-	return []*x509.Certificate{{Issuer: pkix.Name{CommonName: "CA Văn phòng"}, DNSNames: []string{"hop.example.vn"}, NotBefore: from, NotAfter: until}}
+	return []*x509.Certificate{
+		{Issuer: pkix.Name{CommonName: "CA Văn phòng"}, DNSNames: []string{"hop.example.vn"}, NotBefore: from, NotAfter: until},
+	}
 }
 
 func failedMail(code string) Finding {
@@ -134,7 +139,11 @@ func findingCases() []struct {
 		{checkBackups(backupState{}), stateWarning, "off"},
 		{checkBackups(backupState{usesPostgres: true}), stateUnknown, "others"},
 		{checkBackups(backupState{usesPostgres: true, serverRunning: true}), stateWarning, "postgres_none"},
-		{checkBackups(backupState{usesPostgres: true, serverRunning: true, lastBackup: old, problem: backup.ProblemLate}), stateWarning, "postgres_late"},
+		{
+			checkBackups(backupState{usesPostgres: true, serverRunning: true, lastBackup: old, problem: backup.ProblemLate}),
+			stateWarning,
+			"postgres_late",
+		},
 		{checkBackups(backupState{usesPostgres: true, serverRunning: true, lastBackup: yesterday}), stateGood, "postgres"},
 		{checkBackups(backupState{folder: "/mnt", accessDenied: true}), stateUnknown, "hidden"},
 		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.ProblemLate, onSeparateDisk: true}), stateBad, "late"},
@@ -146,11 +155,19 @@ func findingCases() []struct {
 		{checkRecoverySheet(true), stateWarning, "unconfirmed"},
 
 		{checkCertificate(institutionCert(today.Add(-day), today.Add(30*day)), true, nil, nil, today), stateGood, "own"},
-		{checkCertificate(institutionCert(today.Add(-300*day), today.Add(61*day)), false, nil, []string{"hop.example.vn"}, today), stateGood, "institution"},
+		{
+			checkCertificate(institutionCert(today.Add(-300*day), today.Add(61*day)), false, nil, []string{"hop.example.vn"}, today),
+			stateGood,
+			"institution",
+		},
 		{checkCertificate(institutionCert(today.Add(-300*day), today.Add(30*day)), false, nil, nil, today), stateWarning, "ends"},
 		{checkCertificate(institutionCert(today.Add(-9*day), today.Add(-day)), false, nil, nil, today), stateBad, "ended"},
 		{checkCertificate(institutionCert(today.Add(day), today.Add(90*day)), false, nil, nil, today), stateBad, "early"},
-		{checkCertificate(institutionCert(today.Add(-day), today.Add(90*day)), false, nil, []string{"192.168.1.10"}, today), stateWarning, "other_name"},
+		{
+			checkCertificate(institutionCert(today.Add(-day), today.Add(90*day)), false, nil, []string{"192.168.1.10"}, today),
+			stateWarning,
+			"other_name",
+		},
 		{checkCertificate(nil, false, fs.ErrNotExist, nil, today), stateUnknown, "none"},
 		{checkCertificate(nil, false, fs.ErrPermission, nil, today), stateUnknown, "denied"},
 		{checkCertificate(nil, false, errors.New("x509: malformed certificate"), nil, today), stateBad, "fails"},
@@ -177,7 +194,11 @@ func findingCases() []struct {
 		{checkConverters(office.Capabilities{LibreOffice: true, LacksSandbox: true}), protocol.HealthCheckBad, "blocked"},
 		{checkOCR(ocr.Capabilities{Tesseract: true, LacksSandbox: true}), protocol.HealthCheckBad, "blocked"},
 		{checkConverters(office.Capabilities{LibreOffice: true}), stateWarning, "open"},
-		{checkConverters(office.Capabilities{LibreOffice: true, HasSandbox: true, HasFaketime: true, HasCarlitoFont: true}), stateWarning, "lacks"},
+		{
+			checkConverters(office.Capabilities{LibreOffice: true, HasSandbox: true, HasFaketime: true, HasCarlitoFont: true}),
+			stateWarning,
+			"lacks",
+		},
 
 		{checkOCR(allOCRTools), stateGood, "ready"},
 		{checkOCR(ocr.Capabilities{}), stateWarning, "missing"},
@@ -249,7 +270,12 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		cert := &x509.Certificate{SerialNumber: big.NewInt(1), NotBefore: today.AddDate(-1, 0, 0), NotAfter: ends, DNSNames: []string{"hop.example.vn"}}
+		cert := &x509.Certificate{
+			SerialNumber: big.NewInt(1),
+			NotBefore:    today.AddDate(-1, 0, 0),
+			NotAfter:     ends,
+			DNSNames:     []string{"hop.example.vn"},
+		}
 		der, err := x509.CreateCertificate(rand.Reader, cert, cert, key.Public(), key)
 		if err != nil {
 			t.Fatal(err)
@@ -276,7 +302,10 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 	}
 	c.Live = nil
 	write([]byte("no certificate"))
-	if f := c.checkCertificate(portProbeResult{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
+	if f := c.checkCertificate(portProbeResult{
+		server:    roomProbe.server,
+		certChain: institutionCert(today, today.AddDate(1, 0, 0)),
+	}); f.messageKey != "institution" {
 		t.Errorf("with a damaged file: %s", f.messageKey)
 	}
 }

@@ -62,7 +62,12 @@ func SystemLanguage() Language { return LanguageFor(systemLocale()) }
 func (r Result) Report(program string, lang Language) protocol.HealthReport {
 	out := protocol.HealthReport{Checked: r.At.UTC().Truncate(time.Second), Version: program}
 	for _, f := range r.Findings {
-		out.Checks = append(out.Checks, protocol.HealthCheck{ID: f.CheckID, State: f.State, Summary: lang.translate(f, ""), Advice: lang.translate(f, ".do")})
+		out.Checks = append(out.Checks, protocol.HealthCheck{
+			ID:      f.CheckID,
+			State:   f.State,
+			Summary: lang.translate(f, ""),
+			Advice:  lang.translate(f, ".do"),
+		})
 	}
 	return out
 }

@@ -10,7 +10,12 @@ import (
 )
 
 // statesByImportance lists the check states, most important first.
-var statesByImportance = []string{protocol.HealthCheckBad, protocol.HealthCheckWarning, protocol.HealthCheckUnknown, protocol.HealthCheckGood}
+var statesByImportance = []string{
+	protocol.HealthCheckBad,
+	protocol.HealthCheckWarning,
+	protocol.HealthCheckUnknown,
+	protocol.HealthCheckGood,
+}
 
 // FormatTable formats a report for a terminal of the given width, most important findings first.
 func (l Language) FormatTable(r protocol.HealthReport, width int) string {
@@ -27,7 +32,8 @@ func (l Language) FormatTable(r protocol.HealthReport, width int) string {
 	margin := strings.Repeat(" ", stateWidth+4)
 	for i, c := range checks {
 		state := l.messages["state."+c.State]
-		fmt.Fprintf(&b, "  %s%s  %s\n", state, strings.Repeat(" ", stateWidth-utf8.RuneCountInString(state)), wrapText(c.Summary, margin, width))
+		fmt.Fprintf(&b, "  %s%s  %s\n",
+			state, strings.Repeat(" ", stateWidth-utf8.RuneCountInString(state)), wrapText(c.Summary, margin, width))
 		if next := i + 1; c.Advice != "" && (next == len(checks) || checks[next].Advice != c.Advice) { // print identical advice only once
 			fmt.Fprintf(&b, "%s> %s\n", margin, wrapText(c.Advice, margin+"  ", width))
 		}

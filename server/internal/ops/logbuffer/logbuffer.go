@@ -93,8 +93,11 @@ func (h *Handler) newEntry(r slog.Record) protocol.LogEntry {
 		return true
 	})
 	return protocol.LogEntry{
-		At: r.Time.UTC().Truncate(time.Second), Error: r.Level >= slog.LevelError, Count: 1,
-		Message: sanitize(r.Message, maxMessageRunes), Details: sanitize(strings.Join(details, " · "), maxDetailRunes),
+		At:      r.Time.UTC().Truncate(time.Second),
+		Error:   r.Level >= slog.LevelError,
+		Count:   1,
+		Message: sanitize(r.Message, maxMessageRunes),
+		Details: sanitize(strings.Join(details, " · "), maxDetailRunes),
 	}
 }
 

@@ -57,7 +57,9 @@ func TestRepeatedErrorDoesNotEvictOthers(t *testing.T) {
 		log.Error(fmt.Sprint("trouble ", i), "err", strings.Repeat("ạ", 2_000))
 	}
 	got = logbuffer.Entries(log)
-	if len(got) != protocol.MaxLogEntries || got[0].Message != fmt.Sprint("trouble ", 5*protocol.MaxLogEntries-1) || len([]rune(got[0].Details)) > 1_000 {
+	if len(got) != protocol.MaxLogEntries ||
+		got[0].Message != fmt.Sprint("trouble ", 5*protocol.MaxLogEntries-1) ||
+		len([]rune(got[0].Details)) > 1_000 {
 		t.Errorf("%d entries, the newest %.100q", len(got), got[0].Message)
 	}
 }

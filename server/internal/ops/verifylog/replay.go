@@ -214,18 +214,22 @@ func (a *verifier) checkNotes() error {
 func checkNotebook(query codec.Query, book, seq int64) error {
 	var state notes.State
 	var last int64
-	err := query(`SELECT seq, at, body FROM note_entry WHERE notebook = $1 AND seq <= $2 ORDER BY seq`, []any{book, seq}, func(scan codec.ScanFunc) error {
-		var at int64
-		var body []byte
-		if err := scan(&last, &at, &body); err != nil {
+	err := query(
+		`SELECT seq, at, body FROM note_entry WHERE notebook = $1 AND seq <= $2 ORDER BY seq`,
+		[]any{book, seq},
+		func(scan codec.ScanFunc) error {
+			var at int64
+			var body []byte
+			if err := scan(&last, &at, &body); err != nil {
+				return err
+			}
+			event, err := notes.Decode(body, time.UnixMilli(at).UTC())
+			if err == nil {
+				state = notes.Apply(state, event)
+			}
 			return err
-		}
-		event, err := notes.Decode(body, time.UnixMilli(at).UTC())
-		if err == nil {
-			state = notes.Apply(state, event)
-		}
-		return err
-	})
+		},
+	)
 	if err != nil {
 		return err
 	}

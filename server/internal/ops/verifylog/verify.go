@@ -41,7 +41,14 @@ type verifier struct {
 // non-nil only if something cannot be read.
 func Verify(view codec.View) (Report, error) {
 	a := &verifier{View: view, Report: Report{OverwrittenAt: map[string]time.Time{}}}
-	for _, step := range []func() error{a.checkAllStreamOwners, a.checkNotes, a.reportSkippedSnapshots, a.checkRecordDigests, a.checkIndexes, a.collectFileHashes} {
+	for _, step := range []func() error{
+		a.checkAllStreamOwners,
+		a.checkNotes,
+		a.reportSkippedSnapshots,
+		a.checkRecordDigests,
+		a.checkIndexes,
+		a.collectFileHashes,
+	} {
 		if err := step(); err != nil {
 			return a.Report, err
 		}
@@ -60,7 +67,8 @@ func (a *verifier) reportSkippedSnapshots() error {
 		var stored int
 		err := scan(&stored)
 		if skipped := stored - a.Snapshots; skipped > 0 {
-			a.Unchecked = append(a.Unchecked, fmt.Sprintf("%d snapshots of another program version, which this version never serves", skipped))
+			a.Unchecked = append(a.Unchecked, fmt.Sprintf("%d snapshots of another program version, which this version never serves",
+				skipped))
 		}
 		return err
 	})

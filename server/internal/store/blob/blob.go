@@ -76,7 +76,10 @@ func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info HashAnd
 		}
 	}()
 	sum := sha256.New()
-	n, err := io.Copy(writerOnly{io.MultiWriter(&freeSpaceCheckingWriter{hasFreeSpace: s.hasFreeSpace}, f, sum)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1)})
+	n, err := io.Copy(
+		writerOnly{io.MultiWriter(&freeSpaceCheckingWriter{hasFreeSpace: s.hasFreeSpace}, f, sum)},
+		&contextReader{ctx: ctx, r: io.LimitReader(r, limit+1)},
+	)
 	if err != nil {
 		return HashAndSize{}, wrapIOError("write file", err)
 	}

@@ -106,7 +106,12 @@ func TestPutFailures(t *testing.T) {
 		{"one byte too many", t.Context(), strings.NewReader("12345678901"), ErrTooLarge},
 		{"endless", t.Context(), endlessReader{}, ErrTooLarge},
 		{"read error midway", t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(errBroken)), errBroken},
-		{"truncated request body", t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)), io.ErrUnexpectedEOF},
+		{
+			"truncated request body",
+			t.Context(),
+			io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)),
+			io.ErrUnexpectedEOF,
+		},
 		{"cancelled context", cancelled, strings.NewReader("12345"), errBroken},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -63,7 +63,13 @@ func OpenCache(dir string, remote RemoteStore) (*Cache, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Cache{local: local, remote: remote, maxBytes: maxCacheBytes, entries: map[string]*cacheEntry{}, downloadsByHash: map[string]*activeDownload{}}
+	c := &Cache{
+		local:           local,
+		remote:          remote,
+		maxBytes:        maxCacheBytes,
+		entries:         map[string]*cacheEntry{},
+		downloadsByHash: map[string]*activeDownload{},
+	}
 	found, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))
 	if err != nil {
 		return nil, fmt.Errorf("list cached documents: %w", err)
@@ -89,7 +95,14 @@ func (c *Cache) Put(ctx context.Context, r io.Reader, limit int64) (HashAndSize,
 }
 
 // ResumeUpload is like Store.ResumeUpload. An incomplete upload exists only on this machine.
-func (c *Cache) ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (HashAndSize, error) {
+func (c *Cache) ResumeUpload(
+	ctx context.Context,
+	key string,
+	from, size int64,
+	r io.Reader,
+	limit int64,
+	interrupt func(),
+) (HashAndSize, error) {
 	c.evict(time.Now())
 	info, err := c.local.ResumeUpload(ctx, key, from, size, r, limit, interrupt)
 	if err != nil {

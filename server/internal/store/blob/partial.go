@@ -88,7 +88,14 @@ func hashFile(ctx context.Context, f *os.File) (HashAndSize, error) {
 //
 // If r ends early or fails, the received bytes are kept for a day, also across restarts. A new attempt cancels a
 // stalled one by calling its interrupt, which must unblock r and must not block.
-func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, r io.Reader, limit int64, interrupt func()) (HashAndSize, error) {
+func (s *Store) ResumeUpload(
+	ctx context.Context,
+	key string,
+	from, size int64,
+	r io.Reader,
+	limit int64,
+	interrupt func(),
+) (HashAndSize, error) {
 	if size > limit || from > limit {
 		return HashAndSize{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	}
@@ -120,7 +127,10 @@ func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, 
 	if received != from {
 		return HashAndSize{}, fmt.Errorf("%w: %d bytes received so far", ErrWrongResumeOffset, received)
 	}
-	n, err := io.Copy(writerOnly{io.MultiWriter(&freeSpaceCheckingWriter{hasFreeSpace: s.hasFreeSpace}, f)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1-from)})
+	n, err := io.Copy(
+		writerOnly{io.MultiWriter(&freeSpaceCheckingWriter{hasFreeSpace: s.hasFreeSpace}, f)},
+		&contextReader{ctx: ctx, r: io.LimitReader(r, limit+1-from)},
+	)
 	if err != nil {
 		if err = wrapIOError("write partial upload", err); errors.Is(err, ErrNoSpace) {
 			discardPartialUpload(f) // free the space for the event log

@@ -62,7 +62,15 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 				rt.Fatalf("%+v %v", progress, err)
 			}
 			more := rapid.IntRange(0, len(content)-int(progress.SizeBytes)).Draw(rt, "more")
-			_, err = s.ResumeUpload(ctx, "a", progress.SizeBytes, size, readerFailingAfter(content[progress.SizeBytes:int(progress.SizeBytes)+more]), 1<<20, nil)
+			_, err = s.ResumeUpload(
+				ctx,
+				"a",
+				progress.SizeBytes,
+				size,
+				readerFailingAfter(content[progress.SizeBytes:int(progress.SizeBytes)+more]),
+				1<<20,
+				nil,
+			)
 			if !errors.Is(err, errConnectionLost) {
 				rt.Fatal(err)
 			}
@@ -123,7 +131,8 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 	r, w := io.Pipe()
 	first := make(chan error)
 	go func() {
-		_, err := s.ResumeUpload(ctx, "a", 0, 10, r, 100, func() { _ = w.CloseWithError(errConnectionLost) }) // interrupts r, even during a blocked read
+		// interrupts r, even during a blocked read
+		_, err := s.ResumeUpload(ctx, "a", 0, 10, r, 100, func() { _ = w.CloseWithError(errConnectionLost) })
 		first <- err
 	}()
 	if _, err := w.Write([]byte("012")); err != nil {

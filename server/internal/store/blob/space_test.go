@@ -14,7 +14,10 @@ func TestDiskReserveIsPreserved(t *testing.T) {
 		t.Fatal(err)
 	}
 	checks := 0
-	s.hasFreeSpace = func() bool { checks++; return checks <= 2 }
+	s.hasFreeSpace = func() bool {
+		checks++
+		return checks <= 2
+	}
 	large := bytes.NewReader(make([]byte, 4*bytesBetweenSpaceChecks))
 	if _, err := s.Put(t.Context(), large, 1<<30); !errors.Is(err, ErrNoSpace) {
 		t.Fatalf("Put() error = %v, want ErrNoSpace", err)

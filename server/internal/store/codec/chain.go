@@ -95,7 +95,13 @@ func (row *AuditRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
 
 // NewAuditRow converts a record to a row, leaving ID, Hash and Search unset.
 func NewAuditRow(r protocol.AuditRecord) (AuditRow, error) {
-	row := AuditRow{At: r.At.UnixMilli(), Person: r.Person, Refused: r.What == protocol.SignInRefused, Category: string(r.Category), ReportID: r.ReportID}
+	row := AuditRow{
+		At:       r.At.UnixMilli(),
+		Person:   r.Person,
+		Refused:  r.What == protocol.SignInRefused,
+		Category: string(r.Category),
+		ReportID: r.ReportID,
+	}
 	r.ID = 0
 	r.At = time.Time{}
 	r.Person = ""

@@ -117,7 +117,12 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 	}
 	text.Links = r.readLinks()
 	for range r.readCount() {
-		text.Comments = append(text.Comments, document.Comment{Page: r.readPageNumber(), Author: r.readString(), Text: r.readString(), Box: r.readBox()})
+		text.Comments = append(text.Comments, document.Comment{
+			Page:   r.readPageNumber(),
+			Author: r.readString(),
+			Text:   r.readString(),
+			Box:    r.readBox(),
+		})
 	}
 	if r.failed || len(r.unread) > 0 || text.Scan > document.ScanUnreadable {
 		return document.Text{}, errCorruptText

@@ -13,8 +13,15 @@ func samplePageText() document.Text {
 	word := func(text string, v float32) document.Word {
 		return document.Word{Text: text, Box: document.Box{X: v, Y: 1.0 / 3, W: 1e-7, H: 12.5}}
 	}
-	return document.Text{Truncated: true, Lines: []document.Line{{Words: []document.Word{word("Ủy", -3), word("", 0), word("\x00\"", 1e30)}, Bold: true}, {}, {Words: []document.Word{word("ban", 2)}, LegacyEncoded: true, Italic: true}},
-		Links: []document.Link{{Box: document.Box{X: 1, W: 20, H: 3}, Page: 5_000}, {URI: "https://example.vn/ủy-ban"}}}
+	return document.Text{
+		Truncated: true,
+		Lines: []document.Line{
+			{Words: []document.Word{word("Ủy", -3), word("", 0), word("\x00\"", 1e30)}, Bold: true},
+			{},
+			{Words: []document.Word{word("ban", 2)}, LegacyEncoded: true, Italic: true},
+		},
+		Links: []document.Link{{Box: document.Box{X: 1, W: 20, H: 3}, Page: 5_000}, {URI: "https://example.vn/ủy-ban"}},
+	}
 }
 
 func deflated(t testing.TB, raw []byte) []byte {

@@ -45,15 +45,33 @@ const (
 	pageKeySQL = `d.hash || '/' || CAST(p.number AS text)`
 	// Only templates, passages and trust entries are selected. The other files in the key-value store are secrets or
 	// statistics, and do not affect any document.
-	chainedFilesSQL = `(name LIKE '` + kvstore.TemplateKeyPrefix + `%' OR name LIKE '` + kvstore.EditedPassageKeyPrefix + `%' OR name LIKE '` + kvstore.TrustKeyPrefix + `%'` +
+	chainedFilesSQL = `(name LIKE '` + kvstore.TemplateKeyPrefix + `%' OR name LIKE '` + kvstore.EditedPassageKeyPrefix +
+		`%' OR name LIKE '` + kvstore.TrustKeyPrefix + `%'` +
 		` OR name LIKE '` + kvstore.StatisticsKeyPrefix + `%')`
 )
 
 var (
-	kvFileSelector       = RecordSelector{kind: "kv", contentColumnCount: 4, sql: `SELECT name, title, by, at, data FROM kv_file WHERE ` + chainedFilesSQL}
-	documentSelector     = RecordSelector{kind: "document", contentColumnCount: 3, sql: `SELECT d.hash, d.size_bytes, d.pages, d.info FROM document d WHERE true`}
-	originalFileSelector = RecordSelector{kind: "original", contentColumnCount: 3, sql: `SELECT d.hash, o.hash, o.name, o.size_bytes FROM document d JOIN original_file o ON o.document = d.id WHERE true`}
-	pageTextSelector     = RecordSelector{kind: "page", contentColumnCount: 2, sql: `SELECT ` + pageKeySQL + `, p.renderer_version, p.encoded_text FROM document d JOIN page p ON p.document = d.id WHERE true`}
+	kvFileSelector = RecordSelector{
+		kind:               "kv",
+		contentColumnCount: 4,
+		sql:                `SELECT name, title, by, at, data FROM kv_file WHERE ` + chainedFilesSQL,
+	}
+	documentSelector = RecordSelector{
+		kind:               "document",
+		contentColumnCount: 3,
+		sql:                `SELECT d.hash, d.size_bytes, d.pages, d.info FROM document d WHERE true`,
+	}
+	originalFileSelector = RecordSelector{
+		kind:               "original",
+		contentColumnCount: 3,
+		sql:                `SELECT d.hash, o.hash, o.name, o.size_bytes FROM document d JOIN original_file o ON o.document = d.id WHERE true`,
+	}
+	pageTextSelector = RecordSelector{
+		kind:               "page",
+		contentColumnCount: 2,
+		sql: `SELECT ` + pageKeySQL +
+			`, p.renderer_version, p.encoded_text FROM document d JOIN page p ON p.document = d.id WHERE true`,
+	}
 )
 
 func (s RecordSelector) where(condition string, args ...any) RecordSelector {
@@ -177,7 +195,12 @@ type recordChangesEventBody struct {
 // NewChangesEntry returns the log entry for changes, dated now.
 func NewChangesEntry(seq uint64, changes []RecordChange) (engine.LogEntry, error) {
 	body, err := json.Marshal(recordChangesEventBody{"records.changed", 1, changes})
-	return engine.LogEntry{Stream: RecordChangesStream, Seq: seq, At: time.Now().UTC().Truncate(time.Millisecond), Body: body}, err
+	return engine.LogEntry{
+		Stream: RecordChangesStream,
+		Seq:    seq,
+		At:     time.Now().UTC().Truncate(time.Millisecond),
+		Body:   body,
+	}, err
 }
 
 // ReadChanges decodes the body of an entry made by NewChangesEntry.

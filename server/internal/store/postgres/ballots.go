@@ -83,7 +83,12 @@ func (s *BallotStore) find(ctx context.Context, q rowQuerier, vote string, ballo
 
 func findBox(ctx context.Context, q rowQuerier, vote string, ballots bool) (b ballotBoxRow, err error) {
 	b.Vote = vote
-	err = q.QueryRow(ctx, `SELECT `+ballotBoxColumns+`, CASE WHEN $2 THEN ballots ELSE '' END FROM ballot_box WHERE vote = $1`, vote, ballots).
+	err = q.QueryRow(
+		ctx,
+		`SELECT `+ballotBoxColumns+`, CASE WHEN $2 THEN ballots ELSE '' END FROM ballot_box WHERE vote = $1`,
+		vote,
+		ballots,
+	).
 		Scan(&b.keyName, &b.privateKey, &b.PublicKey, &b.PollJSON, &b.layout, &b.ballotCapacity, &b.ballots)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
@@ -96,7 +101,12 @@ func findBox(ctx context.Context, q rowQuerier, vote string, ballots bool) (b ba
 }
 
 // findAndDecrypt reads a box and decrypts it if the vote is still open.
-func (s *BallotStore) findAndDecrypt(ctx context.Context, q rowQuerier, vote string, ballots bool) (b ballotBoxRow, key keyring.Key, err error) {
+func (s *BallotStore) findAndDecrypt(
+	ctx context.Context,
+	q rowQuerier,
+	vote string,
+	ballots bool,
+) (b ballotBoxRow, key keyring.Key, err error) {
 	if b, err = s.find(ctx, q, vote, ballots); err != nil || b.Sealed {
 		return b, key, err
 	}
@@ -124,8 +134,15 @@ func (s *BallotStore) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Bo
 	}
 	var out ballotBoxRow
 	err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
-		_, err = tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+ballotBoxColumns+`, ballots) VALUES ($1, $2, $3, $4, '', 0, 0, '') ON CONFLICT (vote) DO NOTHING`,
-			b.Vote, name, private, b.PublicKey)
+		_, err = tx.Exec(
+			ctx,
+			`INSERT INTO ballot_box (vote, `+ballotBoxColumns+
+				`, ballots) VALUES ($1, $2, $3, $4, '', 0, 0, '') ON CONFLICT (vote) DO NOTHING`,
+			b.Vote,
+			name,
+			private,
+			b.PublicKey,
+		)
 		if err == nil {
 			out, _, err = s.findAndDecrypt(ctx, tx, b.Vote, false)
 		}
@@ -157,7 +174,10 @@ func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, ma
 		if err != nil {
 			return err
 		}
-		_, err = tx.Exec(ctx, `UPDATE ballot_box SET poll = $2, ballot_size = $3, capacity = $4, ballots = $5 WHERE vote = $1`, vote, poll, int(layout), voters, empty)
+		_, err = tx.Exec(
+			ctx, `UPDATE ballot_box SET poll = $2, ballot_size = $3, capacity = $4, ballots = $5 WHERE vote = $1`,
+			vote, poll, int(layout), voters, empty,
+		)
 		return err
 	})
 }
@@ -185,8 +205,15 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 			// The vote may have been closed meanwhile.
-			tag, err := tx.Exec(ctx, `INSERT INTO ballot_claim (vote, person, blinded) SELECT vote, $2, $3 FROM ballot_box WHERE vote = $1 AND key_name = $4
-				ON CONFLICT DO NOTHING`, vote, pseudonym, ciphertext, b.keyName)
+			tag, err := tx.Exec(
+				ctx,
+				`INSERT INTO ballot_claim (vote, person, blinded) SELECT vote, $2, $3 FROM ballot_box WHERE vote = $1 AND key_name = $4
+				ON CONFLICT DO NOTHING`,
+				vote,
+				pseudonym,
+				ciphertext,
+				b.keyName,
+			)
 			if err != nil {
 				return err
 			}
@@ -319,7 +346,12 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 		if len(b.PollJSON) > 0 {
 			b.ballots = b.ballots[:b.layout.Len(b.ballots)*int(b.layout)]
 		}
-		_, err = tx.Exec(ctx, `UPDATE ballot_box SET key_name = '', private_key = '', ballots = $2 WHERE vote = $1`, vote, sqlcommon.EmptyIfNil(b.ballots))
+		_, err = tx.Exec(
+			ctx,
+			`UPDATE ballot_box SET key_name = '', private_key = '', ballots = $2 WHERE vote = $1`,
+			vote,
+			sqlcommon.EmptyIfNil(b.ballots),
+		)
 		if err != nil {
 			return err
 		}
@@ -391,8 +423,17 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, batch [
 		list = layout.Insert(list, record, 1)
 	}
 	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		_, err := tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+ballotBoxColumns+`, ballots) VALUES ($1, '', '', $2, $3, $4, $5, $6) ON CONFLICT (vote) DO NOTHING`,
-			b.Vote, b.PublicKey, sqlcommon.EmptyIfNil(b.PollJSON), int(layout), len(batch), list)
+		_, err := tx.Exec(
+			ctx,
+			`INSERT INTO ballot_box (vote, `+ballotBoxColumns+
+				`, ballots) VALUES ($1, '', '', $2, $3, $4, $5, $6) ON CONFLICT (vote) DO NOTHING`,
+			b.Vote,
+			b.PublicKey,
+			sqlcommon.EmptyIfNil(b.PollJSON),
+			int(layout),
+			len(batch),
+			list,
+		)
 		return err
 	})
 }

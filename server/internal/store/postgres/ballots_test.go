@@ -36,8 +36,15 @@ func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, stop func()) 
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	stopped := make(chan struct{})
-	go func() { r.Run(ctx); registry.Close(); close(stopped) }()
-	stop = func() { cancel(); <-stopped }
+	go func() {
+		r.Run(ctx)
+		registry.Close()
+		close(stopped)
+	}()
+	stop = func() {
+		cancel()
+		<-stopped
+	}
 	t.Cleanup(stop)
 	return r, stop
 }
@@ -80,7 +87,11 @@ func TestBallotsSurviveNodeFailure(t *testing.T) {
 	if _, err := first.Claim(t.Context(), testVoteID, "anh", []byte("blinded")); err != nil {
 		t.Fatal(err)
 	}
-	ballots := []ballotbox.Ballot{storetest.NewBallot(testVoteID, 0, 0), storetest.NewBallot(testVoteID, 1, 1), storetest.NewBallot(testVoteID, 2, 2)}
+	ballots := []ballotbox.Ballot{
+		storetest.NewBallot(testVoteID, 0, 0),
+		storetest.NewBallot(testVoteID, 1, 1),
+		storetest.NewBallot(testVoteID, 2, 2),
+	}
 	storetest.AddBallots(t, first, ballots[:2]...)
 
 	second := openInCluster(t, url, "a").BallotStore(secondKeys)
@@ -159,7 +170,8 @@ func TestDatabaseHidesCastingOrder(t *testing.T) {
 			storetest.AddBallots(t, s, storetest.NewBallot(testVoteID, n, n%3))
 			_, now := readBoxRow(t, url, name)
 			if len(now) != len(before) || countEqualBytes(now, before) > len(now)/50 {
-				t.Fatalf("box changed from %d to %d bytes with %d equal bytes, want the same length and new content", len(before), len(now), countEqualBytes(now, before))
+				t.Fatalf("box changed from %d to %d bytes with %d equal bytes, want the same length and new content",
+					len(before), len(now), countEqualBytes(now, before))
 			}
 			before = now
 		}

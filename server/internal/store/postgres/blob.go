@@ -104,8 +104,13 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.HashAndSize) e
 		return err
 	}
 	return b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		tag, err := tx.Exec(ctx, `UPDATE blob SET complete = true, size_bytes = $2
-			WHERE hash = $1 AND (SELECT coalesce(sum(length(data)), 0) FROM blob_chunk WHERE hash = $1) = $2::bigint`, info.Hash, info.SizeBytes)
+		tag, err := tx.Exec(
+			ctx,
+			`UPDATE blob SET complete = true, size_bytes = $2
+			WHERE hash = $1 AND (SELECT coalesce(sum(length(data)), 0) FROM blob_chunk WHERE hash = $1) = $2::bigint`,
+			info.Hash,
+			info.SizeBytes,
+		)
 		if err == nil && tag.RowsAffected() == 0 {
 			return errDeletedConcurrently
 		}
@@ -139,7 +144,12 @@ type chunkReader struct {
 func (r *chunkReader) Read(p []byte) (int, error) {
 	if r.chunk.Len() == 0 && r.nextOffset < r.size {
 		var data []byte
-		err := r.db.reader.QueryRow(r.ctx, `SELECT data FROM blob_chunk WHERE hash = $1 AND start = $2 AND length(data) > 0`, r.hash, r.nextOffset).Scan(&data)
+		err := r.db.reader.QueryRow(
+			r.ctx,
+			`SELECT data FROM blob_chunk WHERE hash = $1 AND start = $2 AND length(data) > 0`,
+			r.hash,
+			r.nextOffset,
+		).Scan(&data)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return 0, blob.ErrDamaged
 		}
@@ -162,7 +172,8 @@ func (b *Blobs) Delete(ctx context.Context, hash string) error {
 
 // NewestHashes returns the hashes of at most limit documents, the newest first.
 func (d *Documents) NewestHashes(ctx context.Context, limit int) ([]string, error) {
-	rows, _ := d.db.reader.Query(ctx, `SELECT hash FROM document ORDER BY id DESC LIMIT $1`, limit) // a query error is reported through rows
+	// a query error is reported through rows
+	rows, _ := d.db.reader.Query(ctx, `SELECT hash FROM document ORDER BY id DESC LIMIT $1`, limit)
 	hashes, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
 		return nil, fmt.Errorf("list the newest documents: %w", d.db.mapError(err))

@@ -94,7 +94,10 @@ func TestUploadSurvivesFailover(t *testing.T) {
 	cache := cachedBlobs(t, db, t.TempDir())
 	hash := upload(t, cache, data)
 	p.standby.StopReplication(t)
-	done := runAsync(func() error { _, err := cache.Put(t.Context(), bytes.NewReader(data), 4<<20); return err })
+	done := runAsync(func() error {
+		_, err := cache.Put(t.Context(), bytes.NewReader(data), 4<<20)
+		return err
+	})
 	p.interruptWaitingCommit(t, "pg_cancel_backend")
 	p.primary.Kill()
 	wantContent(t, cache, hash, data) // from the cache, while there is no primary

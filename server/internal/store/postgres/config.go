@@ -26,9 +26,14 @@ const (
 // handles that case with TCP_USER_TIMEOUT; other systems rely on their retransmission limit and on the callers'
 // deadlines.
 var dialer = net.Dialer{
-	Timeout:         dialTimeout,
-	KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: unresponsivePeerTimeout - 3*time.Second, Interval: time.Second, Count: 3},
-	Control:         setTCPUserTimeout,
+	Timeout: dialTimeout,
+	KeepAliveConfig: net.KeepAliveConfig{
+		Enable:   true,
+		Idle:     unresponsivePeerTimeout - 3*time.Second,
+		Interval: time.Second,
+		Count:    3,
+	},
+	Control: setTCPUserTimeout,
 }
 
 // sessionSettingsSQL runs on every connection. Session values take precedence over those of the URL, the role, the

@@ -33,7 +33,10 @@ func (db *DB) waitUntilReachable(ctx context.Context, config *pgx.ConnConfig) er
 		if err == nil {
 			return conn.Close(ctx)
 		}
-		if !errors.Is(db.mapError(err), ErrUnavailable) || time.Since(start) > db.outageTimeout || ctx.Err() != nil || !db.sleepBeforeRetry() {
+		if !errors.Is(db.mapError(err), ErrUnavailable) ||
+			time.Since(start) > db.outageTimeout ||
+			ctx.Err() != nil ||
+			!db.sleepBeforeRetry() {
 			return err
 		}
 	}
@@ -137,7 +140,8 @@ func (w *writer) reconnect() (writes int64, err error) {
 	if err := w.connect(ctx); err != nil {
 		return 0, err
 	}
-	if err := w.conn.QueryRow(ctx, `SELECT last_write_number FROM write_fence WHERE fencing_token = $1`, w.db.fencingToken).Scan(&writes); err != nil {
+	if err := w.conn.QueryRow(ctx, `SELECT last_write_number FROM write_fence WHERE fencing_token = $1`, w.db.fencingToken).
+		Scan(&writes); err != nil {
 		return 0, errors.Join(err, w.close())
 	}
 	w.clearCache()

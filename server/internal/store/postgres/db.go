@@ -87,7 +87,16 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		config.MaxConns = maxClusterReaders
 		config.MaxConnIdleTime = time.Minute
 	}
-	db := &DB{room: r, fencingToken: rand.Text(), outageTimeout: outageTimeout, ownershipCheckInterval: ownershipCheckInterval, jobs: make(chan *writeJob), quit: make(chan struct{}), writerDone: make(chan struct{}), writerErr: make(chan error, 1)}
+	db := &DB{
+		room:                   r,
+		fencingToken:           rand.Text(),
+		outageTimeout:          outageTimeout,
+		ownershipCheckInterval: ownershipCheckInterval,
+		jobs:                   make(chan *writeJob),
+		quit:                   make(chan struct{}),
+		writerDone:             make(chan struct{}),
+		writerErr:              make(chan error, 1),
+	}
 	db.Stores = sqlcommon.NewStores(backend{db})
 	db.shutdownCtx, db.beginShutdown = context.WithCancel(context.Background())
 	if err := db.waitUntilReachable(ctx, config.ConnConfig); err != nil {
@@ -126,7 +135,11 @@ func (db *DB) initSettings(ctx context.Context, instance string) error {
 		if err := sqlcommon.InitSettings(c); err != nil {
 			return err
 		}
-		_, err := c.Exec(`INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING`, settingInstanceFingerprint, instance)
+		_, err := c.Exec(
+			`INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING`,
+			settingInstanceFingerprint,
+			instance,
+		)
 		if err != nil {
 			return err
 		}

@@ -32,9 +32,16 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	plain := text.SearchableText()
 	err = d.db.submitWrite(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.SelectPageText(hash, page), func() error {
-			saved, err := c.Exec(`INSERT INTO page (document, number, blank, encoded_text, renderer_version, scan_state) SELECT id, $1, $2, $3, $4, $5 FROM document WHERE hash = $6
+			saved, err := c.Exec(
+				`INSERT INTO page (document, number, blank, encoded_text, renderer_version, scan_state) SELECT id, $1, $2, $3, $4, $5 FROM document WHERE hash = $6
 				ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, encoded_text = excluded.encoded_text, renderer_version = excluded.renderer_version, scan_state = excluded.scan_state`,
-				page, plain == "", encoded, text.RendererVersion, int(text.Scan), hash)
+				page,
+				plain == "",
+				encoded,
+				text.RendererVersion,
+				int(text.Scan),
+				hash,
+			)
 			if err != nil || saved == 0 {
 				return cmp.Or(err, document.ErrNotFound)
 			}

@@ -66,7 +66,8 @@ func isDuplicateKey(err error) bool { return sqlState(err) == sqlStateUniqueViol
 
 // mapError converts a database error to one of this package's errors. Other errors are returned unchanged.
 func (db *DB) mapError(err error) error {
-	if !needsNoMapping(err) && db.isClosed() && (isConnectionError(err) || strings.HasSuffix(err.Error(), "closed pool")) { // pgx exports no sentinel for it
+	if !needsNoMapping(err) && db.isClosed() && (isConnectionError(err) || strings.HasSuffix(err.Error(), "closed pool")) {
+		// pgx exports no sentinel for it
 		return ErrClosed
 	}
 	return mapPgError(err)
@@ -85,7 +86,8 @@ func mapPgError(err error) error {
 		return err
 	case c == sqlStateDiskFull:
 		return fmt.Errorf("%w: %w", engine.ErrStorageFull, err)
-	case c == sqlStateIdleInTransaction, c == sqlStateReadOnlyTransaction, strings.HasPrefix(c, sqlStateClassConnection), strings.HasPrefix(c, sqlStateClassShutdown), c == "" && isConnectionError(err):
+	case c == sqlStateIdleInTransaction, c == sqlStateReadOnlyTransaction, strings.HasPrefix(c, sqlStateClassConnection),
+		strings.HasPrefix(c, sqlStateClassShutdown), c == "" && isConnectionError(err):
 		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
 	return err

@@ -51,7 +51,10 @@ func (r *Registry) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit
 
 // BackendPID returns the process ID of the writer's backend.
 func (db *DB) BackendPID(ctx context.Context) (pid uint32, err error) {
-	err = db.submitWrite(ctx, func(c *txn) error { pid = c.writer.pid; return nil })
+	err = db.submitWrite(ctx, func(c *txn) error {
+		pid = c.writer.pid
+		return nil
+	})
 	return pid, err
 }
 
@@ -66,7 +69,10 @@ func (db *DB) DropConnection(ctx context.Context, pid uint32) error {
 
 // RunDuringWrite runs f in the middle of a write.
 func (db *DB) RunDuringWrite(ctx context.Context, f func()) error {
-	return db.update(ctx, func(context.Context, pgx.Tx) error { f(); return nil })
+	return db.update(ctx, func(context.Context, pgx.Tx) error {
+		f()
+		return nil
+	})
 }
 
 // MigrateWithLaterScript migrates an up-to-date room as a later version would that has one more migration.

@@ -130,7 +130,8 @@ func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 	l := openAt(t, p.primaryURL).Log()
 	p.standby.StopReplication(t)
 	done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) })
-	p.primary.WaitUntilTrue(t, `EXISTS (SELECT`+waitingCommitsSQL+` AND query <> 'commit')`) // the commit timed out, and the writer is checking its outcome
+	// the commit timed out, and the writer is checking its outcome
+	p.primary.WaitUntilTrue(t, `EXISTS (SELECT`+waitingCommitsSQL+` AND query <> 'commit')`)
 	select {
 	case err := <-done:
 		t.Fatalf("answered without the standby: %v", err)
@@ -217,13 +218,28 @@ func TestSharedDirectoryWritesWaitForStandby(t *testing.T) {
 		name string
 		call func() error
 	}{
-		{"claim an id", func() error { _, err := directory.Claim(ctx, "p2"); return err }},
+		{"claim an id", func() error {
+			_, err := directory.Claim(ctx, "p2")
+			return err
+		}},
 		{"add a room", func() error { return registry.AddRoom(ctx, added) }},
 		{"prepare it again", func() error { return registry.PrepareRoom(ctx, added) }},
-		{"sign out", func() error { _, err := accounts.EndSession(ctx, token); return err }},
-		{"look up the ended session", func() error { _, err := accounts.Session(ctx, token); return err }},
-		{"change the PIN", func() error { _, err := accounts.ChangeSecret(ctx, "p1", "old", "new", token); return err }},
-		{"read the changed PIN", func() error { _, err := accounts.Secret(ctx, "p1"); return err }},
+		{"sign out", func() error {
+			_, err := accounts.EndSession(ctx, token)
+			return err
+		}},
+		{"look up the ended session", func() error {
+			_, err := accounts.Session(ctx, token)
+			return err
+		}},
+		{"change the PIN", func() error {
+			_, err := accounts.ChangeSecret(ctx, "p1", "old", "new", token)
+			return err
+		}},
+		{"read the changed PIN", func() error {
+			_, err := accounts.Secret(ctx, "p1")
+			return err
+		}},
 	} {
 		for attempt := range 2 {
 			done := runAsync(c.call)

@@ -36,13 +36,34 @@ type tableImport struct {
 var importTables = []tableImport{
 	{source: "owner", columns: []string{"id", "name"}, hasSequence: true},
 	{source: "stream", columns: []string{"id", "owner", "name"}, hasSequence: true},
-	{source: "entry", columns: []string{"id", "stream", "seq", "command", "at", "by", "for", "body", "hash"}, extraColumns: []string{"file"}, convert: appendDocumentHashColumn},
+	{
+		source:       "entry",
+		columns:      []string{"id", "stream", "seq", "command", "at", "by", "for", "body", "hash"},
+		extraColumns: []string{"file"},
+		convert:      appendDocumentHashColumn,
+	},
 	{source: "receipt", columns: []string{"owner", "person", "client", "command", "result"}},
 	{source: "meeting_summary", columns: []string{"meeting", "changed_at", "body"}},
-	{source: "task", columns: []string{"id", "root_task", "assigner", "meeting", "due_date", "changed_at", "body", "finished", "people"}, convert: convertTaskRow},
+	{
+		source:  "task",
+		columns: []string{"id", "root_task", "assigner", "meeting", "due_date", "changed_at", "body", "finished", "people"},
+		convert: convertTaskRow,
+	},
 	{source: "secret", columns: []string{"person", "hash", "generation", "state"}},
-	{source: "session", columns: []string{"id", "token_hash", "public_id", "person", "device", "device_name", "started_at", "expires_at", "pending_wipe", "shared"}, convert: lastColumnToBool, hasSequence: true},
-	{source: "audit_log", columns: []string{"id", "at", "person", "body", "hash", "category", "search", "report_id", "refused"}, convert: lastColumnToBool},
+	{
+		source: "session",
+		columns: []string{
+			"id", "token_hash", "public_id", "person", "device", "device_name", "started_at", "expires_at",
+			"pending_wipe", "shared",
+		},
+		convert:     lastColumnToBool,
+		hasSequence: true,
+	},
+	{
+		source:  "audit_log",
+		columns: []string{"id", "at", "person", "body", "hash", "category", "search", "report_id", "refused"},
+		convert: lastColumnToBool,
+	},
 	{source: "notebook", columns: []string{"id", "person", "meeting"}, hasSequence: true},
 	{source: "note_entry", columns: []string{"notebook", "seq", "client", "command", "at", "body"}},
 	{source: "contact", columns: []string{"person", "mail", "phone"}},
@@ -52,7 +73,11 @@ var importTables = []tableImport{
 	{source: "document", columns: []string{"id", "hash", "size_bytes", "pages", "info"}, hasSequence: true},
 	{source: "uploader", columns: []string{"document", "person"}},
 	{source: "original_file", columns: []string{"document", "hash", "name", "size_bytes"}},
-	{source: "page", columns: []string{"document", "number", "encoded_text", "renderer_version", "text", "scan_state"}, convert: convertPageRow},
+	{
+		source:  "page",
+		columns: []string{"document", "number", "encoded_text", "renderer_version", "text", "scan_state"},
+		convert: convertPageRow,
+	},
 	{source: "page", target: "search_index", columns: []string{"document", "number", "text"}, convert: convertSearchRow},
 	{source: "previous_epoch_position", columns: []string{"person", "stream", "seq"}},
 	{source: "setting", columns: []string{"name", "value"}},
@@ -131,7 +156,11 @@ func (db *DB) Import(ctx context.Context, from ImportSource) error {
 			if !table.hasSequence {
 				continue
 			}
-			_, err := tx.Exec(ctx, `SELECT setval(pg_get_serial_sequence($1, 'id'), (SELECT coalesce(max(id), 0) + 1 FROM `+table.source+`), false)`, table.source)
+			_, err := tx.Exec(
+				ctx,
+				`SELECT setval(pg_get_serial_sequence($1, 'id'), (SELECT coalesce(max(id), 0) + 1 FROM `+table.source+`), false)`,
+				table.source,
+			)
 			if err != nil {
 				return err
 			}

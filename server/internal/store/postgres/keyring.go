@@ -44,19 +44,28 @@ func (e *KeyExchange) ensureConnected(ctx context.Context) error {
 
 // Announce implements keyring.KeyExchange. The result omits nodes that have not announced themselves in the last 3
 // seconds.
-func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.EncryptedKeyCopy, err error) {
+func (e *KeyExchange) Announce(
+	ctx context.Context,
+	self keyring.Node,
+) (nodes []keyring.Node, copies []keyring.EncryptedKeyCopy, err error) {
 	if err := e.ensureConnected(ctx); err != nil {
 		return nil, nil, err
 	}
 	var batch pgx.Batch
 	batch.Queue(`DELETE FROM keyring_node WHERE at < now() - interval '1 minute'`)
-	batch.Queue(`INSERT INTO keyring_node (id, public_key) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET public_key = excluded.public_key, at = now()`, self.ID, self.PublicKey)
+	batch.Queue(
+		`INSERT INTO keyring_node (id, public_key) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET public_key = excluded.public_key, at = now()`,
+		self.ID,
+		self.PublicKey,
+	)
 	batch.Queue(`SELECT id, public_key FROM keyring_node WHERE at > now() - interval '3 seconds'`).Query(func(rows pgx.Rows) (err error) {
 		nodes, err = sqlcommon.Collect(rows, func(s *keyring.Node) []any { return []any{&s.ID, &s.PublicKey} })
 		return err
 	})
 	batch.Queue(`SELECT key_name, node, ciphertext FROM keyring_copy`).Query(func(rows pgx.Rows) (err error) {
-		copies, err = sqlcommon.Collect(rows, func(c *keyring.EncryptedKeyCopy) []any { return []any{&c.KeyName, &c.NodeID, &c.Ciphertext} })
+		copies, err = sqlcommon.Collect(rows, func(c *keyring.EncryptedKeyCopy) []any {
+			return []any{&c.KeyName, &c.NodeID, &c.Ciphertext}
+		})
 		return err
 	})
 	return nodes, copies, e.conn.SendBatch(ctx, &batch).Close()
@@ -65,8 +74,13 @@ func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []
 // Put implements keyring.KeyExchange.
 func (e *KeyExchange) Put(ctx context.Context, copies []keyring.EncryptedKeyCopy) error {
 	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.EncryptedKeyCopy) {
-		batch.Queue(`INSERT INTO keyring_copy (key_name, node, ciphertext) SELECT $1, id, $3 FROM keyring_node WHERE id = $2
-			ON CONFLICT (key_name, node) DO UPDATE SET ciphertext = excluded.ciphertext`, c.KeyName, c.NodeID, sqlcommon.EmptyIfNil(c.Ciphertext))
+		batch.Queue(
+			`INSERT INTO keyring_copy (key_name, node, ciphertext) SELECT $1, id, $3 FROM keyring_node WHERE id = $2
+			ON CONFLICT (key_name, node) DO UPDATE SET ciphertext = excluded.ciphertext`,
+			c.KeyName,
+			c.NodeID,
+			sqlcommon.EmptyIfNil(c.Ciphertext),
+		)
 	})
 }
 
@@ -77,7 +91,11 @@ func (e *KeyExchange) Delete(ctx context.Context, copies []keyring.EncryptedKeyC
 	})
 }
 
-func (e *KeyExchange) applyAndNotify(ctx context.Context, copies []keyring.EncryptedKeyCopy, queue func(*pgx.Batch, keyring.EncryptedKeyCopy)) error {
+func (e *KeyExchange) applyAndNotify(
+	ctx context.Context,
+	copies []keyring.EncryptedKeyCopy,
+	queue func(*pgx.Batch, keyring.EncryptedKeyCopy),
+) error {
 	if err := e.ensureConnected(ctx); err != nil {
 		return err
 	}
@@ -95,7 +113,8 @@ func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string)
 	if err := e.ensureConnected(ctx); err != nil {
 		return nil, err
 	}
-	rows, _ := e.conn.Query(ctx, `SELECT key_name FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key_name <> ''`) // a query error is reported through rows
+	// a query error is reported through rows
+	rows, _ := e.conn.Query(ctx, `SELECT key_name FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key_name <> ''`)
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if c := sqlState(err); c == sqlStateUndefinedTable || c == sqlStateUndefinedSchema { // the room was deleted
 		found = nil

@@ -24,7 +24,11 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	db := openInCluster(t, p.multiHostURL, "a")
 	first := db.BallotStore(keys)
 	storetest.CreateBox(t, first, testVoteID, 1, 20)
-	ballots := []ballotbox.Ballot{storetest.NewBallot(testVoteID, 0, 0), storetest.NewBallot(testVoteID, 1, 1), storetest.NewBallot(testVoteID, 2, 2)}
+	ballots := []ballotbox.Ballot{
+		storetest.NewBallot(testVoteID, 0, 0),
+		storetest.NewBallot(testVoteID, 1, 1),
+		storetest.NewBallot(testVoteID, 2, 2),
+	}
 	storetest.AddBallots(t, first, ballots[:2]...)
 	name, _ := readBoxRow(t, p.primaryURL, "a")
 	key, err := keys.Key(name)
@@ -78,7 +82,10 @@ func TestVoteKeyIsKeptUntilCloseIsReplicated(t *testing.T) {
 	const pollWait = 3 * time.Second // the nodes poll every second; a shorter wait only weakens the test
 	time.Sleep(pollWait)
 	p.standby.StopReplication(t)
-	done := runAsync(func() error { _, err := boxes.Seal(t.Context(), testVoteID); return err })
+	done := runAsync(func() error {
+		_, err := boxes.Seal(t.Context(), testVoteID)
+		return err
+	})
 	p.interruptWaitingCommit(t, "pg_cancel_backend")
 	time.Sleep(pollWait)
 	p.failover(t)

@@ -24,7 +24,8 @@ func RecordBackup(ctx context.Context, url string) (err error) {
 	}
 	defer func() { err = errors.Join(err, conn.Close(ctx)) }()
 	var table *string
-	if err := conn.QueryRow(ctx, `SELECT coalesce(to_regclass('`+registrySchema+`.setting'), to_regclass('setting'))::text`).Scan(&table); err != nil {
+	if err := conn.QueryRow(ctx, `SELECT coalesce(to_regclass('`+registrySchema+`.setting'), to_regclass('setting'))::text`).
+		Scan(&table); err != nil {
 		return err
 	}
 	if table == nil {

@@ -66,8 +66,13 @@ func (c *txn) queueBatch(batch *pgx.Batch, b engine.LogWriteBatch) error {
 		queueTask(batch, t)
 	}
 	if s := b.Summary; s != nil {
-		batch.Queue(`INSERT INTO meeting_summary (meeting, changed_at, body) VALUES ($1, $2, $3)
-			ON CONFLICT (meeting) DO UPDATE SET changed_at = excluded.changed_at, body = excluded.body`, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.EmptyIfNil(s.Body))
+		batch.Queue(
+			`INSERT INTO meeting_summary (meeting, changed_at, body) VALUES ($1, $2, $3)
+			ON CONFLICT (meeting) DO UPDATE SET changed_at = excluded.changed_at, body = excluded.body`,
+			s.MeetingID,
+			s.ChangedAt.UnixMilli(),
+			sqlcommon.EmptyIfNil(s.Body),
+		)
 		if shared := c.writer.db.room.SharedDirectory; shared != nil {
 			return shared.queueIndexUpdate(batch, *s)
 		}
@@ -101,7 +106,14 @@ func (c *txn) queueReceipts(batch *pgx.Batch, owner string, items []engine.Recei
 		if err != nil {
 			return err
 		}
-		batch.Queue(`INSERT INTO receipt (owner, person, client, command, result) VALUES ($1, $2, $3, $4, $5)`, id, r.PersonID, r.ClientID, r.CommandID, encoded)
+		batch.Queue(
+			`INSERT INTO receipt (owner, person, client, command, result) VALUES ($1, $2, $3, $4, $5)`,
+			id,
+			r.PersonID,
+			r.ClientID,
+			r.CommandID,
+			encoded,
+		)
 	}
 	return nil
 }
@@ -115,13 +127,33 @@ func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.LogEntry) erro
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, s.seq, e.Seq)
 	}
 	tail := &c.writer.lastEntry
-	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.EmptyIfNil(e.Body)}
+	row := codec.EventRow{
+		Owner:   owner,
+		Stream:  e.Stream,
+		Seq:     int64(e.Seq),
+		Command: e.CommandID,
+		At:      e.At.UnixMilli(),
+		By:      e.By,
+		For:     e.For,
+		Body:    sqlcommon.EmptyIfNil(e.Body),
+	}
 	tail.hash = row.ComputeHash(tail.hash, &tail.hasher)
 	tail.id++
 	s.seq++
 	hash := tail.hash // copy, because the batch is sent later
-	batch.Queue(`INSERT INTO entry (id, stream, seq, command, at, by, "for", body, hash, file) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-		tail.id, s.id, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:], attachedDocumentHash(row.Body))
+	batch.Queue(
+		`INSERT INTO entry (id, stream, seq, command, at, by, "for", body, hash, file) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
+		tail.id,
+		s.id,
+		row.Seq,
+		row.Command,
+		row.At,
+		row.By,
+		row.For,
+		row.Body,
+		hash[:],
+		attachedDocumentHash(row.Body),
+	)
 	return nil
 }
 
@@ -170,7 +202,12 @@ func (c *txn) streamHead(owner, name string) (*streamHead, error) {
 		return nil, err
 	}
 	s := &streamHead{}
-	err = c.tx.QueryRow(c.ctx, `SELECT id, coalesce((SELECT max(seq) FROM entry WHERE stream = stream.id), 0) FROM stream WHERE owner = $1 AND name = $2`, o, name).Scan(&s.id, &s.seq)
+	err = c.tx.QueryRow(
+		c.ctx,
+		`SELECT id, coalesce((SELECT max(seq) FROM entry WHERE stream = stream.id), 0) FROM stream WHERE owner = $1 AND name = $2`,
+		o,
+		name,
+	).Scan(&s.id, &s.seq)
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = c.tx.QueryRow(c.ctx, `INSERT INTO stream (owner, name) VALUES ($1, $2) RETURNING id`, o, name).Scan(&s.id)
 	}

@@ -74,7 +74,17 @@ func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, 
 	var out []RemoteMeeting
 	err := sqlcommon.ForEach(rows, func(r *row) []any {
 		room := &r.Room
-		return []any{&room.ID, &room.Name, &room.Port, &room.Host, &room.Fingerprint, &r.StoredMeetingSummary.MeetingID, (*sqlcommon.UnixMillisTime)(&r.ChangedAt), &r.Body, &r.People}
+		return []any{
+			&room.ID,
+			&room.Name,
+			&room.Port,
+			&room.Host,
+			&room.Fingerprint,
+			&r.StoredMeetingSummary.MeetingID,
+			(*sqlcommon.UnixMillisTime)(&r.ChangedAt),
+			&r.Body,
+			&r.People,
+		}
 	}, func(r row) (err error) {
 		r.RemoteMeeting.Meeting, err = engine.ParseMeetingListEntry(r.StoredMeetingSummary)
 		out = append(out, r.RemoteMeeting)

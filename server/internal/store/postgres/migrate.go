@@ -91,8 +91,12 @@ func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (ap
 	var encoding string
 	var hasOurTables bool
 	var tables int
-	err = conn.QueryRow(ctx, `SELECT current_setting('server_encoding'), to_regclass('schema_migration') IS NOT NULL AND to_regclass($1) IS NOT NULL,
-		(SELECT count(*) FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r')`, m.identifyingTableName).Scan(&encoding, &hasOurTables, &tables)
+	err = conn.QueryRow(
+		ctx,
+		`SELECT current_setting('server_encoding'), to_regclass('schema_migration') IS NOT NULL AND to_regclass($1) IS NOT NULL,
+		(SELECT count(*) FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r')`,
+		m.identifyingTableName,
+	).Scan(&encoding, &hasOurTables, &tables)
 	switch {
 	case err != nil:
 		return nil, err

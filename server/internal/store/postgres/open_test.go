@@ -124,7 +124,10 @@ func TestOpenRejectsUnusableDatabases(t *testing.T) {
 		statement string
 		want      error
 	}{
-		"foreign database": {`DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO public; CREATE TABLE recipes (name text)`, postgres.ErrForeignDatabase},
+		"foreign database": {
+			`DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT ALL ON SCHEMA public TO public; CREATE TABLE recipes (name text)`,
+			postgres.ErrForeignDatabase,
+		},
 	} {
 		address := server.Database(t)
 		if err := openAt(t, address).Close(); err != nil {
@@ -147,7 +150,11 @@ func TestPreReleaseDatabaseIsRefusedAndUnchanged(t *testing.T) {
 		"cluster": `CREATE SCHEMA phonghop CREATE TABLE migration () CREATE TABLE keyring_server ()`,
 	} {
 		address := server.Database(t)
-		server.ExecInDatabaseAtURL(t, address, tables+`; CREATE TABLE before AS SELECT oid FROM pg_class UNION SELECT oid FROM pg_namespace`)
+		server.ExecInDatabaseAtURL(
+			t,
+			address,
+			tables+`; CREATE TABLE before AS SELECT oid FROM pg_class UNION SELECT oid FROM pg_namespace`,
+		)
 		_, roomErr := postgres.Open(t.Context(), address)
 		_, registryErr := postgres.OpenRegistry(t.Context(), address)
 		_, verifyErr := postgres.VerifyChains(t.Context(), address, "a", nil)

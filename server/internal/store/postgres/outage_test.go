@@ -23,8 +23,10 @@ import (
 
 func singleEntryBatch(owner string, seq uint64) engine.LogWriteBatch {
 	return engine.LogWriteBatch{
-		Owner:    owner,
-		Entries:  []engine.LogEntry{{Stream: owner, Seq: seq, CommandID: fmt.Sprint(seq), At: time.UnixMilli(1_790_000_000_000), Body: []byte("{}")}},
+		Owner: owner,
+		Entries: []engine.LogEntry{
+			{Stream: owner, Seq: seq, CommandID: fmt.Sprint(seq), At: time.UnixMilli(1_790_000_000_000), Body: []byte("{}")},
+		},
 		Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: fmt.Sprint(seq)}}},
 	}
 }

@@ -121,7 +121,10 @@ func (t *primaryTracker) dial(ctx context.Context, network, address string) (_ n
 		return nil, err
 	}
 	stop := context.AfterFunc(p.ctx, func() { _ = conn.Close() }) // the connection's owner sees the error
-	return &trackedConn{conn, func() { stop(); release() }}, nil
+	return &trackedConn{conn, func() {
+		stop()
+		release()
+	}}, nil
 }
 
 type trackedConn struct {

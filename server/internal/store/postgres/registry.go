@@ -25,9 +25,11 @@ type Registry struct{ pool, sharedPool *pgxpool.Pool }
 // Errors of Prepare, AddRoom and SetHost.
 var (
 	ErrInvalidRoomName    = errors.New("a room's short name must start with a letter and have at most 40 lower-case letters, digits and _")
-	ErrInvalidRoomAddress = errors.New("a room needs a port or a host name; a host name is a DNS name such as hailam.example.vn, without a port, and not an IP address")
-	ErrNoSuchRoom         = errors.New("no such room; use the short name that was given to add-room")
-	ErrRoomExists         = errors.New("another room has this name, port or host name")
+	ErrInvalidRoomAddress = errors.New(
+		"a room needs a port or a host name; a host name is a DNS name such as hailam.example.vn, without a port, and not an IP address",
+	)
+	ErrNoSuchRoom = errors.New("no such room; use the short name that was given to add-room")
+	ErrRoomExists = errors.New("another room has this name, port or host name")
 )
 
 // roomNamePattern matches names that are safe in a schema name, a path and a URL.
@@ -126,17 +128,23 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.R
 	var batch pgx.Batch
 	var stored bool
 	batch.Queue(lockMemberSQL, m.Address)
-	batch.Queue(upsertMemberSQL, m.Address, m.RunID, m.HeartbeatCount, m.IsShuttingDown, m.LeaseDuration, m.IsJoining).Exec(func(tag pgconn.CommandTag) error {
+	batch.Queue(
+		upsertMemberSQL, m.Address, m.RunID, m.HeartbeatCount, m.IsShuttingDown, m.LeaseDuration, m.IsJoining,
+	).Exec(func(tag pgconn.CommandTag) error {
 		stored = tag.RowsAffected() == 1
 		return nil
 	})
-	batch.Queue(`SELECT address, run_id, heartbeat_count, shutting_down, lease FROM node ORDER BY address`).Query(func(rows pgx.Rows) (err error) {
+	batch.Queue(
+		`SELECT address, run_id, heartbeat_count, shutting_down, lease FROM node ORDER BY address`,
+	).Query(func(rows pgx.Rows) (err error) {
 		v.Members, err = sqlcommon.Collect(rows, func(m *cluster.Member) []any {
 			return []any{&m.Address, &m.RunID, &m.HeartbeatCount, &m.IsShuttingDown, &m.LeaseDuration}
 		})
 		return err
 	})
-	batch.Queue(`SELECT name, coalesce(port, 0), coalesce(host, ''), owner, term, lease FROM room ORDER BY name`).Query(func(rows pgx.Rows) (err error) {
+	batch.Queue(
+		`SELECT name, coalesce(port, 0), coalesce(host, ''), owner, term, lease FROM room ORDER BY name`,
+	).Query(func(rows pgx.Rows) (err error) {
 		v.Rooms, err = sqlcommon.Collect(rows, func(r *cluster.Room) []any {
 			return []any{&r.Name, &r.Port, &r.Host, &r.OwnerID, &r.OwnershipTerm, &r.LeaseDuration}
 		})
@@ -159,7 +167,10 @@ const acquireRoomSQL = `UPDATE room SET owner = $3, lease = $4, term = term + 1 
 func (r *Registry) Acquire(ctx context.Context, room cluster.Room, lastSeen, owner cluster.Member) (acquired bool, err error) {
 	var batch pgx.Batch
 	batch.Queue(lockMemberSQL, lastSeen.Address)
-	batch.Queue(acquireRoomSQL, room.Name, room.OwnershipTerm, owner.ID(), owner.LeaseDuration, lastSeen.Address, lastSeen.RunID, lastSeen.HeartbeatCount).Exec(func(tag pgconn.CommandTag) error {
+	batch.Queue(
+		acquireRoomSQL, room.Name, room.OwnershipTerm, owner.ID(), owner.LeaseDuration, lastSeen.Address,
+		lastSeen.RunID, lastSeen.HeartbeatCount,
+	).Exec(func(tag pgconn.CommandTag) error {
 		acquired = tag.RowsAffected() == 1
 		return nil
 	})
@@ -169,7 +180,13 @@ func (r *Registry) Acquire(ctx context.Context, room cluster.Room, lastSeen, own
 
 // Release implements cluster.Registry.
 func (r *Registry) Release(ctx context.Context, room cluster.Room) error {
-	_, err := r.pool.Exec(ctx, `UPDATE room SET owner = '' WHERE name = $1 AND owner = $2 AND term = $3`, room.Name, room.OwnerID, room.OwnershipTerm)
+	_, err := r.pool.Exec(
+		ctx,
+		`UPDATE room SET owner = '' WHERE name = $1 AND owner = $2 AND term = $3`,
+		room.Name,
+		room.OwnerID,
+		room.OwnershipTerm,
+	)
 	return err
 }
 
@@ -189,7 +206,8 @@ func (r *Registry) PrepareRoom(ctx context.Context, room cluster.Room) error {
 		return fmt.Errorf("%w: %.100q", ErrInvalidRoomAddress, room.Host)
 	}
 	var other string
-	err := r.pool.QueryRow(ctx, `SELECT name FROM room WHERE name = $1 OR port = $2 OR host = $3`, room.Name, room.Port, room.Host).Scan(&other)
+	err := r.pool.QueryRow(ctx, `SELECT name FROM room WHERE name = $1 OR port = $2 OR host = $3`, room.Name, room.Port, room.Host).
+		Scan(&other)
 	if err == nil {
 		return r.roomExistsError(ctx, other)
 	}
@@ -202,7 +220,13 @@ func (r *Registry) PrepareRoom(ctx context.Context, room cluster.Room) error {
 // AddRoom registers a prepared room, and the nodes start to serve it. The error wraps ErrRoomExists if its name, port
 // or host name is in use.
 func (r *Registry) AddRoom(ctx context.Context, room cluster.Room) error {
-	_, err := r.pool.Exec(ctx, `INSERT INTO room (name, port, host) VALUES ($1, nullif($2::int, 0), nullif($3, ''))`, room.Name, room.Port, room.Host)
+	_, err := r.pool.Exec(
+		ctx,
+		`INSERT INTO room (name, port, host) VALUES ($1, nullif($2::int, 0), nullif($3, ''))`,
+		room.Name,
+		room.Port,
+		room.Host,
+	)
 	if isDuplicateKey(err) {
 		return r.roomExistsError(ctx, room.Name)
 	}

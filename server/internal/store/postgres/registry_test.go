@@ -23,7 +23,10 @@ func openRegistry(t *testing.T, url string) *postgres.Registry {
 		t.Fatal(err)
 	}
 	t.Cleanup(r.Close)
-	err = errors.Join(r.PrepareRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}), r.AddRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}))
+	err = errors.Join(
+		r.PrepareRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}),
+		r.AddRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -244,7 +247,10 @@ func TestPausedNodeCannotWriteAfterRoomTakeover(t *testing.T) {
 	resume := make(chan struct{})
 	writeErr := make(chan error)
 	go func() {
-		writeErr <- first.RunDuringWrite(t.Context(), func() { close(paused); <-resume })
+		writeErr <- first.RunDuringWrite(t.Context(), func() {
+			close(paused)
+			<-resume
+		})
 	}()
 	<-paused
 	second := open()

@@ -31,13 +31,26 @@ func searchIndexTokens(folded string) []string {
 // indexPage replaces the search index entry of a page.
 func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain string) error {
 	if plain == "" {
-		_, err := tx.Exec(ctx, `DELETE FROM search_index WHERE document = (SELECT id FROM document WHERE hash = $1) AND number = $2`, hash, page)
+		_, err := tx.Exec(
+			ctx,
+			`DELETE FROM search_index WHERE document = (SELECT id FROM document WHERE hash = $1) AND number = $2`,
+			hash,
+			page,
+		)
 		return err
 	}
 	forms := text.SearchableForms(plain)
-	_, err := tx.Exec(ctx, `INSERT INTO search_index (document, number, exact, folded, loose, words) SELECT id, $2, $3, $4, $5, $6 FROM document WHERE hash = $1
+	_, err := tx.Exec(
+		ctx,
+		`INSERT INTO search_index (document, number, exact, folded, loose, words) SELECT id, $2, $3, $4, $5, $6 FROM document WHERE hash = $1
 		ON CONFLICT (document, number) DO UPDATE SET exact = excluded.exact, folded = excluded.folded, loose = excluded.loose, words = excluded.words`,
-		hash, page, forms.Exact, forms.Folded, forms.Loose, pageIndexTokens(forms))
+		hash,
+		page,
+		forms.Exact,
+		forms.Folded,
+		forms.Loose,
+		pageIndexTokens(forms),
+	)
 	return err
 }
 
@@ -57,7 +70,8 @@ func searchPhraseSQLCondition(q text.Query) (condition string, args []any) {
 	if loose := q.LoosePhrase(); loose != "" {
 		looseTokens = searchIndexTokens(loose)
 	}
-	return `(f.words @> $2 AND strpos(' ' || f.` + column + ` || ' ', ' ' || $1 || ' ') > 0 OR f.words @> $4 AND strpos(' ' || f.loose || ' ', ' ' || $3 || ' ') > 0)`,
+	return `(f.words @> $2 AND strpos(' ' || f.` + column +
+			` || ' ', ' ' || $1 || ' ') > 0 OR f.words @> $4 AND strpos(' ' || f.loose || ' ', ' ' || $3 || ' ') > 0)`,
 		[]any{q.Phrase(), searchIndexTokens(text.LowerWithoutAccents(q.Phrase())), q.LoosePhrase(), looseTokens}
 }
 
@@ -66,7 +80,13 @@ const searchBatchSize = 20
 
 // Search implements document.Store. It first lists all matching pages. It then reads those pages in batches and passes
 // each to the callback found, until the callback returns false.
-func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
+func (d *Documents) Search(
+	ctx context.Context,
+	hashes []string,
+	q text.Query,
+	skip int,
+	found func(hash string, page int, text document.Text) bool,
+) error {
 	type pageRef struct {
 		document int64
 		number   int
@@ -111,9 +131,16 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 		hash  string
 		pages int
 	}
-	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, count(*) FROM search_index f JOIN document d ON d.id = f.document WHERE `+condition+` GROUP BY d.hash`, args...)
+	rows, _ := d.db.reader.Query(
+		ctx,
+		`SELECT d.hash, count(*) FROM search_index f JOIN document d ON d.id = f.document WHERE `+condition+` GROUP BY d.hash`,
+		args...,
+	)
 	out := map[string]int{}
-	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.pages} }, func(r row) error { out[r.hash] = r.pages; return nil })
+	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.pages} }, func(r row) error {
+		out[r.hash] = r.pages
+		return nil
+	})
 	if err != nil {
 		return nil, fmt.Errorf("search: %w", d.db.mapError(err))
 	}
@@ -126,13 +153,20 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 		hash string
 		document.TextCoverage
 	}
-	rows, _ := d.db.reader.Query(ctx, `SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank AND p.scan_state <> 1 OR p.scan_state = 3),
+	rows, _ := d.db.reader.Query(
+		ctx,
+		`SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank AND p.scan_state <> 1 OR p.scan_state = 3),
 		count(p.number) FILTER (WHERE p.scan_state = 1)
-		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`, hashes)
+		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`,
+		hashes,
+	)
 	out := make(map[string]document.TextCoverage, len(hashes))
 	err := sqlcommon.ForEach(rows, func(r *row) []any {
 		return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages, &r.PendingScans}
-	}, func(r row) error { out[r.hash] = r.TextCoverage; return nil })
+	}, func(r row) error {
+		out[r.hash] = r.TextCoverage
+		return nil
+	})
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
 	}

@@ -96,7 +96,12 @@ func (a SharedAccounts) belongsToOtherRoom(ctx context.Context, tx pgx.Tx, perso
 }
 
 // ChangeSecret implements account.Store.
-func (a SharedAccounts) ChangeSecret(ctx context.Context, person roster.PersonID, old, secret string, keepToken account.TokenHash) ([]account.StoredSession, error) {
+func (a SharedAccounts) ChangeSecret(
+	ctx context.Context,
+	person roster.PersonID,
+	old, secret string,
+	keepToken account.TokenHash,
+) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "change the secret", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		if err := replaceSecretIfUnchanged(ctx, tx, person, old, secret, 1); err != nil {
 			return nil, err
@@ -135,7 +140,13 @@ func (SharedAccounts) ShiftSessions(context.Context, time.Time, time.Time, time.
 }
 
 // AddSession implements account.Store. Expired sessions that another transaction has locked are deleted later.
-func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int, now time.Time) ([]account.StoredSession, error) {
+func (a SharedAccounts) AddSession(
+	ctx context.Context,
+	r account.StoredSession,
+	secret string,
+	limit int,
+	now time.Time,
+) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "add a session", r.Person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(ctx, `DELETE FROM session WHERE id IN (SELECT id FROM session
 			WHERE expires_at <= $1 AND (pending_wipe = '' OR expires_at <= $2) FOR UPDATE SKIP LOCKED)`,
@@ -143,9 +154,21 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession,
 		if err != nil {
 			return nil, err
 		}
-		err = requireAffectedRow(tx.Exec(ctx, `INSERT INTO session (`+codec.SessionColumns+`, rooms)
+		err = requireAffectedRow(tx.Exec(
+			ctx,
+			`INSERT INTO session (`+codec.SessionColumns+`, rooms)
 			SELECT $1, $2, person, $3, $4, $5, $6, $7, '', ARRAY[$10] FROM secret WHERE person = $8 AND hash = $9`,
-			r.TokenHash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.StartedAt.UnixMilli(), r.ExpiresAt.UnixMilli(), r.Person, secret, a.room))
+			r.TokenHash[:],
+			r.ID,
+			r.Device.ID,
+			r.Device.Name,
+			r.Device.Shared,
+			r.StartedAt.UnixMilli(),
+			r.ExpiresAt.UnixMilli(),
+			r.Person,
+			secret,
+			a.room,
+		))
 		if err != nil {
 			return nil, err
 		}
@@ -165,7 +188,12 @@ func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (a
 	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!usedHere || s.Record().PendingWipe != "") {
 		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
 			s = codec.SessionRow{}
-			_, err := tx.Exec(ctx, `UPDATE session SET rooms = rooms || $2::text WHERE token_hash = $1 AND pending_wipe = '' AND $2 <> ALL(rooms)`, token[:], a.room)
+			_, err := tx.Exec(
+				ctx,
+				`UPDATE session SET rooms = rooms || $2::text WHERE token_hash = $1 AND pending_wipe = '' AND $2 <> ALL(rooms)`,
+				token[:],
+				a.room,
+			)
 			if err != nil {
 				return err
 			}
@@ -183,7 +211,12 @@ func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (a
 
 // Sessions implements account.Store.
 func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.StoredSession, error) {
-	rows, _ := a.pool.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 AND (pending_wipe = '' OR $2 = ANY(rooms)) ORDER BY id DESC`, person, a.room)
+	rows, _ := a.pool.Query(
+		ctx,
+		`SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 AND (pending_wipe = '' OR $2 = ANY(rooms)) ORDER BY id DESC`,
+		person,
+		a.room,
+	)
 	sessions, err := sqlcommon.CollectSessions(rows)
 	if err != nil {
 		return nil, fmt.Errorf("list the sessions: %w", mapPgError(err))
@@ -194,25 +227,46 @@ func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([
 // EndSession implements account.Store. If the device must still erase its data (a pending wipe), the session is removed
 // only for this room. The session remains for the other rooms that the device used.
 func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
-	return sqlcommon.FirstSessionOrError(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
-		ended, err := modifySessions(ctx, tx, `UPDATE session SET rooms = array_remove(rooms, $2) WHERE token_hash = $1 AND (pending_wipe = '' OR $2 = ANY(rooms))`, token[:], a.room)
-		if err == nil {
-			_, err = tx.Exec(ctx, `DELETE FROM session WHERE token_hash = $1 AND (pending_wipe = '' OR rooms = '{}')`, token[:])
-		}
-		return ended, err
-	}))
+	return sqlcommon.FirstSessionOrError(
+		a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
+			ended, err := modifySessions(
+				ctx,
+				tx,
+				`UPDATE session SET rooms = array_remove(rooms, $2) WHERE token_hash = $1 AND (pending_wipe = '' OR $2 = ANY(rooms))`,
+				token[:],
+				a.room,
+			)
+			if err == nil {
+				_, err = tx.Exec(ctx, `DELETE FROM session WHERE token_hash = $1 AND (pending_wipe = '' OR rooms = '{}')`, token[:])
+			}
+			return ended, err
+		}),
+	)
 }
 
 // WipeSession implements account.Store.
 func (a SharedAccounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
-	return sqlcommon.FirstSessionOrError(a.updateSessions(ctx, "revoke session", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
-		return modifySessions(ctx, tx, `UPDATE session SET pending_wipe = $1 WHERE person = $2 AND public_id = $3`, protocol.WipeModeAll, person, sanitizeText(id))
-	}))
+	return sqlcommon.FirstSessionOrError(
+		a.updateSessions(ctx, "revoke session", person, func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
+			return modifySessions(
+				ctx,
+				tx,
+				`UPDATE session SET pending_wipe = $1 WHERE person = $2 AND public_id = $3`,
+				protocol.WipeModeAll,
+				person,
+				sanitizeText(id),
+			)
+		}),
+	)
 }
 
 // EndedSessions implements account.SharedStore.
 func (a SharedAccounts) EndedSessions(ctx context.Context, ids []string) ([]string, error) {
-	rows, _ := a.pool.Query(ctx, `SELECT asked FROM unnest($1::text[]) asked WHERE NOT EXISTS (SELECT FROM session WHERE public_id = asked AND pending_wipe = '')`, ids)
+	rows, _ := a.pool.Query(
+		ctx,
+		`SELECT asked FROM unnest($1::text[]) asked WHERE NOT EXISTS (SELECT FROM session WHERE public_id = asked AND pending_wipe = '')`,
+		ids,
+	)
 	ended, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
 		return nil, fmt.Errorf("find ended sessions: %w", mapPgError(err))
@@ -221,7 +275,12 @@ func (a SharedAccounts) EndedSessions(ctx context.Context, ids []string) ([]stri
 }
 
 // updateSessions runs a transaction that ends sessions. Its errors contain no personal data.
-func (a SharedAccounts) updateSessions(ctx context.Context, op string, person roster.PersonID, f func(context.Context, pgx.Tx) ([]account.StoredSession, error)) (ended []account.StoredSession, err error) {
+func (a SharedAccounts) updateSessions(
+	ctx context.Context,
+	op string,
+	person roster.PersonID,
+	f func(context.Context, pgx.Tx) ([]account.StoredSession, error),
+) (ended []account.StoredSession, err error) {
 	err = a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) (err error) {
 		ended, err = f(ctx, tx)
 		return err
@@ -235,7 +294,14 @@ func (a SharedAccounts) updateSessions(ctx context.Context, op string, person ro
 // replaceSecretIfUnchanged replaces a person's stored secret if it still equals the parameter old. It also adds
 // increment to the secret's generation counter.
 func replaceSecretIfUnchanged(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, increment int) error {
-	return requireAffectedRow(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, increment))
+	return requireAffectedRow(tx.Exec(
+		ctx,
+		`UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`,
+		secret,
+		person,
+		old,
+		increment,
+	))
 }
 
 // requireAffectedRow returns account.ErrConcurrentChange if a conditional statement affected no row.
@@ -249,7 +315,14 @@ func requireAffectedRow(tag pgconn.CommandTag, err error) error {
 // endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows stay, flagged for
 // a wipe, so that the devices can be notified.
 func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keepToken account.TokenHash) ([]account.StoredSession, error) {
-	return modifySessions(ctx, tx, `UPDATE session SET pending_wipe = $1 WHERE person = $2 AND token_hash <> $3 AND pending_wipe = ''`, protocol.WipeModeKeepUnsentCommands, person, keepToken[:])
+	return modifySessions(
+		ctx,
+		tx,
+		`UPDATE session SET pending_wipe = $1 WHERE person = $2 AND token_hash <> $3 AND pending_wipe = ''`,
+		protocol.WipeModeKeepUnsentCommands,
+		person,
+		keepToken[:],
+	)
 }
 
 // modifySessions runs an UPDATE or DELETE on sessions and returns the sessions as they were before the change, oldest

@@ -29,8 +29,15 @@ func (q sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID,
 			_, err := tx.Exec(ctx, `DELETE FROM contact WHERE person = $1 AND NOT `+inOtherRoomSQL, person, q.directory.room)
 			return err
 		}
-		_, err := tx.Exec(ctx, `INSERT INTO contact (person, mail, phone) SELECT $1, $3, $4 WHERE NOT `+inOtherRoomSQL+`
-			ON CONFLICT (person) DO UPDATE SET mail = excluded.mail, phone = excluded.phone`, person, q.directory.room, contact.Mail, contact.Phone)
+		_, err := tx.Exec(
+			ctx,
+			`INSERT INTO contact (person, mail, phone) SELECT $1, $3, $4 WHERE NOT `+inOtherRoomSQL+`
+			ON CONFLICT (person) DO UPDATE SET mail = excluded.mail, phone = excluded.phone`,
+			person,
+			q.directory.room,
+			contact.Mail,
+			contact.Phone,
+		)
 		return err
 	})
 	if err != nil {

@@ -128,7 +128,12 @@ func (c *SharedDirectory) claimPersonIDLocked(ctx context.Context, tx pgx.Tx, pe
 // room was imported into the cluster.
 func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (conflicts []roster.PersonID, err error) {
 	ids := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.People)) // nil would be NULL
-	rows, _ := c.pool.Query(ctx, `SELECT here FROM unnest($1::text[]) here WHERE NOT EXISTS (SELECT FROM member WHERE person = here AND room = $2)`, ids, c.room)
+	rows, _ := c.pool.Query(
+		ctx,
+		`SELECT here FROM unnest($1::text[]) here WHERE NOT EXISTS (SELECT FROM member WHERE person = here AND room = $2)`,
+		ids,
+		c.room,
+	)
 	missing, err := pgx.CollectRows(rows, pgx.RowTo[roster.PersonID])
 	if err != nil {
 		return nil, fmt.Errorf("compare the room's people with the directory: %w", mapPgError(err))
@@ -176,7 +181,12 @@ func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (cl
 		batch.Queue(`SELECT upsert_person($1, $2, $3, $4)`, c.room, p.ID, entryJSON, searchWords)
 		batch.Queue(`INSERT INTO secret SELECT * FROM `+schema+`.secret WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
 		batch.Queue(`INSERT INTO contact SELECT * FROM `+schema+`.contact WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
-		batch.Queue(`INSERT INTO session (`+codec.SessionColumns+`, rooms) SELECT `+codec.SessionColumns+`, ARRAY[$2] FROM `+schema+`.session WHERE person = $1 ORDER BY id ON CONFLICT DO NOTHING`, p.ID, c.room)
+		batch.Queue(
+			`INSERT INTO session (`+codec.SessionColumns+`, rooms) SELECT `+codec.SessionColumns+`, ARRAY[$2] FROM `+
+				schema+`.session WHERE person = $1 ORDER BY id ON CONFLICT DO NOTHING`,
+			p.ID,
+			c.room,
+		)
 		return tx.SendBatch(ctx, &batch).Close()
 	})
 	return claimed, err
@@ -226,7 +236,13 @@ func (c *txn) queueDirectoryEntries(batch *pgx.Batch, people []roster.Person) er
 		if err != nil {
 			return err
 		}
-		batch.Queue(`UPDATE phonghop.person SET body = $3, search_words = $4 WHERE room = $1 AND id = $2`, shared.room, p.ID, entryJSON, searchWords)
+		batch.Queue(
+			`UPDATE phonghop.person SET body = $3, search_words = $4 WHERE room = $1 AND id = $2`,
+			shared.room,
+			p.ID,
+			entryJSON,
+			searchWords,
+		)
 	}
 	return nil
 }

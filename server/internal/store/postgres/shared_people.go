@@ -17,7 +17,12 @@ import (
 // HomeRoom returns the display name of the room that a person belongs to. It also reports whether that room differs
 // from the room that uses this SharedDirectory.
 func (c *SharedDirectory) HomeRoom(ctx context.Context, person roster.PersonID) (title string, isOtherRoom bool, err error) {
-	err = c.pool.QueryRow(ctx, `SELECT coalesce(r.title, ''), p.room <> $2 FROM person p LEFT JOIN room r ON r.name = p.room WHERE p.id = $1`, person, c.room).Scan(&title, &isOtherRoom)
+	err = c.pool.QueryRow(
+		ctx,
+		`SELECT coalesce(r.title, ''), p.room <> $2 FROM person p LEFT JOIN room r ON r.name = p.room WHERE p.id = $1`,
+		person,
+		c.room,
+	).Scan(&title, &isOtherRoom)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return "", false, nil
 	}
@@ -51,7 +56,12 @@ const noIDConflictSQL = `NOT EXISTS (SELECT FROM id_binding m WHERE m.room = $2 
 func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID) (p roster.Person, ok bool, err error) {
 	err = c.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
 		var entryJSON string
-		err := tx.QueryRow(ctx, `SELECT body FROM person p WHERE id = $1 AND body <> '' AND `+noIDConflictSQL+` FOR UPDATE`, person, c.room).Scan(&entryJSON)
+		err := tx.QueryRow(
+			ctx,
+			`SELECT body FROM person p WHERE id = $1 AND body <> '' AND `+noIDConflictSQL+` FOR UPDATE`,
+			person,
+			c.room,
+		).Scan(&entryJSON)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return nil
 		}
@@ -78,10 +88,17 @@ func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.
 		entryJSON, room string
 		requested       bool
 	}
-	rows, _ := c.pool.Query(ctx, `SELECT p.body, coalesce(r.title, ''),
+	rows, _ := c.pool.Query(
+		ctx,
+		`SELECT p.body, coalesce(r.title, ''),
 		EXISTS (SELECT FROM room_request q WHERE q.person = p.id AND q.room = $2 AND `+unexpiredRequestSQL+`)
 		FROM person p LEFT JOIN room r ON r.name = p.room WHERE NOT EXISTS (SELECT FROM unnest($1::text[]) word WHERE strpos(p.search_words, ' ' || word) = 0) AND p.body <> '' AND p.body::jsonb->>'kind' = $3
-		AND `+noIDConflictSQL+` ORDER BY p.search_words COLLATE "C", p.id LIMIT $4`, words, c.room, roster.KindPerson, protocol.MaxDirectory)
+		AND `+noIDConflictSQL+` ORDER BY p.search_words COLLATE "C", p.id LIMIT $4`,
+		words,
+		c.room,
+		roster.KindPerson,
+		protocol.MaxDirectory,
+	)
 	var out []protocol.DirectoryPerson
 	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.entryJSON, &r.room, &r.requested} }, func(r row) error {
 		found := protocol.DirectoryPerson{Room: r.room, Requested: r.requested}
@@ -99,7 +116,11 @@ func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.
 
 // Guests returns the current directory entries of this room's members from other rooms.
 func (c *SharedDirectory) Guests(ctx context.Context) ([]roster.Person, error) {
-	rows, _ := c.pool.Query(ctx, `SELECT p.body FROM member m JOIN person p ON p.id = m.person WHERE m.room = $1 AND p.room <> $1 AND p.body <> ''`, c.room)
+	rows, _ := c.pool.Query(
+		ctx,
+		`SELECT p.body FROM member m JOIN person p ON p.id = m.person WHERE m.room = $1 AND p.room <> $1 AND p.body <> ''`,
+		c.room,
+	)
 	var out []roster.Person
 	err := sqlcommon.ForEach(rows, func(s *string) []any { return []any{s} }, func(s string) error {
 		var p roster.Person
@@ -115,7 +136,14 @@ func (c *SharedDirectory) Guests(ctx context.Context) ([]roster.Person, error) {
 
 // PublishRoom publishes the room's ID, title and key fingerprint to the other rooms.
 func (c *SharedDirectory) PublishRoom(ctx context.Context, id, title, fingerprint string) error {
-	_, err := c.pool.Exec(ctx, `UPDATE room SET id = $2, title = $3, fingerprint = $4 WHERE name = $1 AND (id, title, fingerprint) <> ($2, $3, $4)`, c.room, id, title, fingerprint)
+	_, err := c.pool.Exec(
+		ctx,
+		`UPDATE room SET id = $2, title = $3, fingerprint = $4 WHERE name = $1 AND (id, title, fingerprint) <> ($2, $3, $4)`,
+		c.room,
+		id,
+		title,
+		fingerprint,
+	)
 	if err != nil {
 		return fmt.Errorf("publish the room's ID and title: %w", mapPgError(err))
 	}

@@ -63,14 +63,22 @@ func (c *SharedDirectory) RoomRequests(ctx context.Context) (out []RoomRequest, 
 		RoomRequest
 		body string
 	}
-	rows, _ := c.pool.Query(ctx, `SELECT q.room, r.title, q.body, q.requested_by, q.accepted FROM room_request q JOIN room r ON r.name = q.room
+	rows, _ := c.pool.Query(
+		ctx,
+		`SELECT q.room, r.title, q.body, q.requested_by, q.accepted FROM room_request q JOIN room r ON r.name = q.room
 		WHERE CASE WHEN q.accepted THEN q.room = $1
-		ELSE `+unexpiredRequestSQL+` AND EXISTS (SELECT FROM member m WHERE m.person = q.person AND m.room = $1) END ORDER BY q.at`, c.room)
-	err = sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.Room, &r.RoomTitle, &r.body, &r.By, &r.Accepted} }, func(r row) error {
-		err := json.Unmarshal([]byte(r.body), &r.Person)
-		out = append(out, r.RoomRequest)
-		return err
-	})
+		ELSE `+unexpiredRequestSQL+` AND EXISTS (SELECT FROM member m WHERE m.person = q.person AND m.room = $1) END ORDER BY q.at`,
+		c.room,
+	)
+	err = sqlcommon.ForEach(
+		rows,
+		func(r *row) []any { return []any{&r.Room, &r.RoomTitle, &r.body, &r.By, &r.Accepted} },
+		func(r row) error {
+			err := json.Unmarshal([]byte(r.body), &r.Person)
+			out = append(out, r.RoomRequest)
+			return err
+		},
+	)
 	if err != nil {
 		return nil, fmt.Errorf("list the requests of rooms: %w", mapPgError(err))
 	}

@@ -55,7 +55,10 @@ func (tc *testCluster) open() {
 // openRoom opens one of the rooms.
 func (tc *testCluster) openRoom(name string) *postgres.DB {
 	tc.t.Helper()
-	db, err := postgres.Room{Schema: postgres.RoomSchemaName(name), SharedDirectory: tc.registry.SharedDirectory(name)}.Open(tc.t.Context(), tc.url)
+	db, err := postgres.Room{
+		Schema:          postgres.RoomSchemaName(name),
+		SharedDirectory: tc.registry.SharedDirectory(name),
+	}.Open(tc.t.Context(), tc.url)
 	if err != nil {
 		tc.t.Fatal(err)
 	}
@@ -112,7 +115,14 @@ func TestSharedAccounts(t *testing.T) {
 }
 
 var (
-	personLam  = roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10, Admin: true}
+	personLam = roster.Person{
+		ID:       "lam",
+		Kind:     roster.KindPerson,
+		Name:     "Nguyễn Văn Lâm",
+		Position: "Chủ tịch UBND xã",
+		Order:    10,
+		Admin:    true,
+	}
 	personDung = roster.Person{ID: "dung", Kind: roster.KindPerson, Name: "Đỗ Thị Dung", Unit: "Văn phòng"}
 )
 
@@ -154,7 +164,16 @@ func TestPersonIDIsUniqueAcrossRooms(t *testing.T) {
 func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, number byte) account.StoredSession {
 	t.Helper()
 	at := time.UnixMilli(1_790_000_000_000).UTC()
-	r := account.StoredSession{TokenHash: account.TokenHash{number}, Session: account.Session{ID: "s" + string('0'+rune(number)), Person: person, Device: protocol.Device{ID: "d"}, StartedAt: at, ExpiresAt: at.Add(time.Hour)}}
+	r := account.StoredSession{
+		TokenHash: account.TokenHash{number},
+		Session: account.Session{
+			ID:        "s" + string('0'+rune(number)),
+			Person:    person,
+			Device:    protocol.Device{ID: "d"},
+			StartedAt: at,
+			ExpiresAt: at.Add(time.Hour),
+		},
+	}
 	if _, err := c.Accounts().AddSession(t.Context(), r, "$pin", 9, r.StartedAt); err != nil {
 		t.Fatal(err)
 	}
@@ -284,7 +303,10 @@ func TestImportedRoomAddsPeopleToDirectory(t *testing.T) {
 // The search works with or without diacritics.
 func TestPeopleAreFoundInAllRooms(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
-	for name, people := range map[string][]roster.Person{"a": {personLam, {ID: "wall", Kind: roster.KindProjector, Name: "Màn hình chung"}}, "b": {personDung}} {
+	for name, people := range map[string][]roster.Person{
+		"a": {personLam, {ID: "wall", Kind: roster.KindProjector, Name: "Màn hình chung"}},
+		"b": {personDung},
+	} {
 		db := tc.openRoom(name)
 		tc.must(tc.appendRosterEvent(db, name, roster.RoomNamed{Name: "Phòng " + name}))
 		for _, p := range people {
@@ -316,8 +338,11 @@ func TestRemovedPersonIDsAreNotReusedInCluster(t *testing.T) {
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
 	removed := roster.Person{ID: "left", Kind: roster.KindPerson, Name: "An"}
 	namesake := roster.Person{ID: "old", Kind: roster.KindPerson, Name: "Bình"}
-	err := errors.Join(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: removed}), tc.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: removed.ID}),
-		tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: namesake}))
+	err := errors.Join(
+		tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: removed}),
+		tc.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: removed.ID}),
+		tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: namesake}),
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -341,7 +366,11 @@ func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
 	}
 	var rooms []*account.Service
 	for _, name := range []string{"a", "b"} {
-		s, err := account.New(account.Config{Store: tc.registry.SharedDirectory(name).Accounts(), Now: func() time.Time { return time.UnixMilli(1) }, Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
+		s, err := account.New(account.Config{
+			Store:  tc.registry.SharedDirectory(name).Accounts(),
+			Now:    func() time.Time { return time.UnixMilli(1) },
+			Params: account.HashParams{MemoryKiB: 64, Iterations: 1},
+		})
 		tc.must(err)
 		rooms = append(rooms, s)
 	}

@@ -13,10 +13,20 @@ import (
 
 // queueTask queues the upsert of a task's row.
 func queueTask(batch *pgx.Batch, t engine.TaskRow) {
-	batch.Queue(`INSERT INTO task (id, root_task, assigner, meeting, due_date, finished, changed_at, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+	batch.Queue(
+		`INSERT INTO task (id, root_task, assigner, meeting, due_date, finished, changed_at, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
 		ON CONFLICT (id) DO UPDATE SET root_task = excluded.root_task, assigner = excluded.assigner, meeting = excluded.meeting, due_date = excluded.due_date,
 			finished = excluded.finished, changed_at = excluded.changed_at, people = excluded.people, body = excluded.body`,
-		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), append([]string{}, t.People...), sqlcommon.EmptyIfNil(t.Body))
+		t.TaskID,
+		t.RootTaskID,
+		t.AssignerID,
+		t.MeetingID,
+		t.DueDate,
+		t.Finished,
+		t.ChangedAt.UnixMilli(),
+		append([]string{}, t.People...),
+		sqlcommon.EmptyIfNil(t.Body),
+	)
 }
 
 // Tasks implements engine.Log.
@@ -32,7 +42,17 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 	query, args := tasksQuery(filter)
 	rows, _ := db.Query(ctx, query, args...)
 	return sqlcommon.Collect(rows, func(t *engine.TaskRow) []any {
-		return []any{&t.TaskID, &t.RootTaskID, &t.AssignerID, &t.MeetingID, &t.DueDate, &t.Finished, (*sqlcommon.UnixMillisTime)(&t.ChangedAt), &t.People, &t.Body}
+		return []any{
+			&t.TaskID,
+			&t.RootTaskID,
+			&t.AssignerID,
+			&t.MeetingID,
+			&t.DueDate,
+			&t.Finished,
+			(*sqlcommon.UnixMillisTime)(&t.ChangedAt),
+			&t.People,
+			&t.Body,
+		}
 	})
 }
 

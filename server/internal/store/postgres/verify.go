@@ -19,7 +19,12 @@ import (
 // database. In a cluster, room is the name given to AddRoom. knownHeads lists hashes that were once the last hash of a
 // chain; the report says which were found. Each inspect function is then called with a view of the database snapshot
 // that was verified.
-func VerifyChains(ctx context.Context, url, room string, knownHeads []string, inspect ...func(codec.View) error) (out codec.HashChainReports, err error) {
+func VerifyChains(
+	ctx context.Context,
+	url, room string,
+	knownHeads []string,
+	inspect ...func(codec.View) error,
+) (out codec.HashChainReports, err error) {
 	conn, err := connectToRoom(ctx, url, room)
 	if err != nil {
 		return out, err
@@ -79,7 +84,11 @@ func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
 	var size, start, read int64
 	var data []byte
 	sum := sha256.New()
-	rows, _ := conn.Query(ctx, `SELECT b.size_bytes, c.start, c.data FROM blob b JOIN blob_chunk c USING (hash) WHERE hash = $1 AND b.complete ORDER BY c.start`, hash)
+	rows, _ := conn.Query(
+		ctx,
+		`SELECT b.size_bytes, c.start, c.data FROM blob b JOIN blob_chunk c USING (hash) WHERE hash = $1 AND b.complete ORDER BY c.start`,
+		hash,
+	)
 	_, err := pgx.ForEachRow(rows, []any{&size, &start, &data}, func() error {
 		if start != read {
 			return blob.ErrDamaged

@@ -17,7 +17,8 @@ import (
 // cluster, and "" otherwise.
 func newSnapshotForVerification(ctx context.Context, tx pgx.Tx, name string, chains codec.HashChainReports) codec.View {
 	return codec.View{
-		Chains: chains, Query: sqlcommon.ToCodecQuery(querier{ctx, tx}.Query),
+		Chains: chains,
+		Query:  sqlcommon.ToCodecQuery(querier{ctx, tx}.Query),
 		LoadSnapshots: func(owner string, reducer int) ([]engine.Snapshot, error) {
 			rows, _ := tx.Query(ctx, loadSnapshotsSQL, owner, reducer)
 			return sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
@@ -41,7 +42,12 @@ func findEntriesWithWrongFileHash(ctx context.Context, tx pgx.Tx) (bad []string,
 	var id int64
 	var body []byte
 	var file *string
-	rows, _ := tx.Query(ctx, `SELECT id, body, file FROM entry WHERE file IS NOT NULL OR substr(body, 1, $1) = $2 ORDER BY id`, len(documentEventPrefix), documentEventPrefix)
+	rows, _ := tx.Query(
+		ctx,
+		`SELECT id, body, file FROM entry WHERE file IS NOT NULL OR substr(body, 1, $1) = $2 ORDER BY id`,
+		len(documentEventPrefix),
+		documentEventPrefix,
+	)
 	_, err = pgx.ForEachRow(rows, []any{&id, &body, &file}, func() error {
 		if want := attachedDocumentHash(body); (want == nil) != (file == nil) || want != nil && *want != *file {
 			bad = append(bad, fmt.Sprintf("entry %d is indexed under the wrong file", id))

@@ -93,7 +93,8 @@ func (w *writer) takeRoomOwnership(ctx context.Context) error {
 	}
 	// This commit waits for the standby. Commits are replicated in order, so afterwards the standby also has all
 	// commits of the server that served the room before.
-	err := w.conn.QueryRow(ctx, `UPDATE write_fence SET fencing_token = $1 RETURNING last_write_number`, w.db.fencingToken).Scan(&w.lastWriteNumber)
+	err := w.conn.QueryRow(ctx, `UPDATE write_fence SET fencing_token = $1 RETURNING last_write_number`, w.db.fencingToken).
+		Scan(&w.lastWriteNumber)
 	if err != nil {
 		return fmt.Errorf("take the room: %w", err)
 	}
@@ -219,7 +220,10 @@ func (w *writer) commitContext() (context.Context, context.CancelFunc) {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	stop := context.AfterFunc(w.db.shutdownCtx, func() { time.AfterFunc(commitTimeout, cancel) })
-	return ctx, func() { stop(); cancel() }
+	return ctx, func() {
+		stop()
+		cancel()
+	}
 }
 
 func startSlowCommitWarningTimer() *time.Timer {
@@ -265,7 +269,9 @@ func (w *writer) tryBeginTx() (pgx.Tx, error) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), unresponsivePeerTimeout)
 	defer cancel()
-	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.lastWriteNumber+1, w.db.fencingToken)})
+	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{
+		BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.lastWriteNumber+1, w.db.fencingToken),
+	})
 	if err != nil {
 		_ = w.close() // it may be inside a failed transaction, or on a standby
 	}

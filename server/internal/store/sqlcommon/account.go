@@ -31,7 +31,11 @@ func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, 
 
 // Account implements account.Store.
 func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
-	found, err := scanOptional(a.db.Query(ctx, `SELECT generation, state FROM secret WHERE person = $1`, person), &out.SecretGeneration, &out.State)
+	found, err := scanOptional(
+		a.db.Query(ctx, `SELECT generation, state FROM secret WHERE person = $1`, person),
+		&out.SecretGeneration,
+		&out.State,
+	)
 	if err == nil && !found {
 		return out, account.ErrNoPINOrPassword
 	}
@@ -41,7 +45,14 @@ func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out acc
 // SwapState implements account.Store.
 func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, oldState, state string) error {
 	return wrapError("save account state", a.db.Update(ctx, func(tx Tx) error {
-		return execRequiringChangedRow(tx, account.ErrConcurrentChange, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, oldState)
+		return execRequiringChangedRow(
+			tx,
+			account.ErrConcurrentChange,
+			`UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`,
+			state,
+			person,
+			oldState,
+		)
 	}))
 }
 
@@ -58,9 +69,21 @@ func (a *Accounts) SetSecret(ctx context.Context, person roster.PersonID, secret
 }
 
 // ChangeSecret implements account.Store.
-func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken account.TokenHash) ([]account.StoredSession, error) {
+func (a *Accounts) ChangeSecret(
+	ctx context.Context,
+	person roster.PersonID,
+	oldSecret, secret string,
+	keepToken account.TokenHash,
+) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "change secret", func(tx Tx) ([]account.StoredSession, error) {
-		err := execRequiringChangedRow(tx, account.ErrConcurrentChange, `UPDATE secret SET hash = $1, generation = generation + 1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
+		err := execRequiringChangedRow(
+			tx,
+			account.ErrConcurrentChange,
+			`UPDATE secret SET hash = $1, generation = generation + 1 WHERE person = $2 AND hash = $3`,
+			secret,
+			person,
+			oldSecret,
+		)
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +94,14 @@ func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old
 // RehashSecret implements account.Store.
 func (a *Accounts) RehashSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string) error {
 	return wrapError("rehash secret", a.db.Update(ctx, func(tx Tx) error {
-		return execRequiringChangedRow(tx, account.ErrConcurrentChange, `UPDATE secret SET hash = $1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
+		return execRequiringChangedRow(
+			tx,
+			account.ErrConcurrentChange,
+			`UPDATE secret SET hash = $1 WHERE person = $2 AND hash = $3`,
+			secret,
+			person,
+			oldSecret,
+		)
 	}))
 }
 
@@ -86,21 +116,45 @@ func (a *Accounts) RemoveSecret(ctx context.Context, person roster.PersonID) ([]
 }
 
 // AddSession implements account.Store.
-func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secret string, limit int, now time.Time) ([]account.StoredSession, error) {
+func (a *Accounts) AddSession(
+	ctx context.Context,
+	r account.StoredSession,
+	secret string,
+	limit int,
+	now time.Time,
+) ([]account.StoredSession, error) {
 	return a.updateSessions(ctx, "add session", func(tx Tx) ([]account.StoredSession, error) {
 		_, err := tx.Exec(`DELETE FROM session WHERE expires_at <= $1 AND (pending_wipe = '' OR expires_at <= $2)`,
 			now.UnixMilli(), now.Add(-account.RetentionOfSessionsAwaitingWipe).UnixMilli())
 		if err != nil {
 			return nil, err
 		}
-		err = execRequiringChangedRow(tx, account.ErrConcurrentChange, `INSERT INTO session (`+codec.SessionColumns+`)
+		err = execRequiringChangedRow(
+			tx,
+			account.ErrConcurrentChange,
+			`INSERT INTO session (`+codec.SessionColumns+`)
 			SELECT $1, $2, person, $3, $4, $5, $6, $7, '' FROM secret WHERE person = $8 AND hash = $9`,
-			r.TokenHash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.StartedAt.UnixMilli(), r.ExpiresAt.UnixMilli(), r.Person, secret)
+			r.TokenHash[:],
+			r.ID,
+			r.Device.ID,
+			r.Device.Name,
+			r.Device.Shared,
+			r.StartedAt.UnixMilli(),
+			r.ExpiresAt.UnixMilli(),
+			r.Person,
+			secret,
+		)
 		if err != nil {
 			return nil, err
 		}
 		const active = `person = $1 AND pending_wipe = ''`
-		return modifySessions(tx, `DELETE FROM session`, active+` AND id NOT IN (SELECT id FROM session WHERE `+active+` ORDER BY id DESC LIMIT $2)`, r.Person, limit)
+		return modifySessions(
+			tx,
+			`DELETE FROM session`,
+			active+` AND id NOT IN (SELECT id FROM session WHERE `+active+` ORDER BY id DESC LIMIT $2)`,
+			r.Person,
+			limit,
+		)
 	})
 }
 
@@ -124,7 +178,11 @@ func (a *Accounts) Session(ctx context.Context, token account.TokenHash) (accoun
 
 // Sessions implements account.Store.
 func (a *Accounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.StoredSession, error) {
-	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 ORDER BY id DESC`, person))
+	sessions, err := CollectSessions(a.db.Query(
+		ctx,
+		`SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 ORDER BY id DESC`,
+		person,
+	))
 	return sessions, wrapError("list sessions", err)
 }
 
@@ -138,12 +196,22 @@ func (a *Accounts) EndSession(ctx context.Context, token account.TokenHash) (acc
 // WipeSession implements account.Store.
 func (a *Accounts) WipeSession(ctx context.Context, person roster.PersonID, id string) (account.StoredSession, error) {
 	return FirstSessionOrError(a.updateSessions(ctx, "revoke session", func(tx Tx) ([]account.StoredSession, error) {
-		return modifySessions(tx, `UPDATE session SET pending_wipe = '`+protocol.WipeModeAll+`'`, `person = $1 AND public_id = $2`, person, a.db.SanitizeText(id))
+		return modifySessions(
+			tx,
+			`UPDATE session SET pending_wipe = '`+protocol.WipeModeAll+`'`,
+			`person = $1 AND public_id = $2`,
+			person,
+			a.db.SanitizeText(id),
+		)
 	}))
 }
 
 // updateSessions runs f in a write transaction and returns the sessions that f ended.
-func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(Tx) ([]account.StoredSession, error)) (ended []account.StoredSession, err error) {
+func (a *Accounts) updateSessions(
+	ctx context.Context,
+	operation string,
+	f func(Tx) ([]account.StoredSession, error),
+) (ended []account.StoredSession, err error) {
 	err = a.db.Update(ctx, func(tx Tx) (err error) {
 		ended, err = f(tx)
 		return err
@@ -157,7 +225,13 @@ func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(
 // endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows are kept with
 // a wipe flag, so that the devices can be told to erase their data.
 func endSessions(tx Tx, person roster.PersonID, keepToken account.TokenHash) ([]account.StoredSession, error) {
-	return modifySessions(tx, `UPDATE session SET pending_wipe = '`+protocol.WipeModeKeepUnsentCommands+`'`, `person = $1 AND token_hash <> $2 AND pending_wipe = ''`, person, keepToken[:])
+	return modifySessions(
+		tx,
+		`UPDATE session SET pending_wipe = '`+protocol.WipeModeKeepUnsentCommands+`'`,
+		`person = $1 AND token_hash <> $2 AND pending_wipe = ''`,
+		person,
+		keepToken[:],
+	)
 }
 
 // modifySessions runs an UPDATE or DELETE on the sessions that match condition, and returns their previous state,

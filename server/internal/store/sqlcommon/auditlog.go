@@ -62,7 +62,10 @@ func withoutStoredReports(tx Tx, records []protocol.AuditRecord) ([]protocol.Aud
 	for _, r := range records {
 		if key := [2]string{r.Person, r.ReportID}; r.ReportID != "" {
 			var id int64
-			stored, err := scanOptional(tx.Query(`SELECT id FROM audit_log WHERE person = $1 AND report_id = $2 AND report_id <> '' LIMIT 1`, r.Person, r.ReportID), &id)
+			stored, err := scanOptional(
+				tx.Query(`SELECT id FROM audit_log WHERE person = $1 AND report_id = $2 AND report_id <> '' LIMIT 1`, r.Person, r.ReportID),
+				&id,
+			)
 			if err != nil {
 				return nil, err
 			}
@@ -87,7 +90,10 @@ func scanLastAuditRow(rows Rows) (id int64, hash codec.ChainHash, err error) {
 // Prune implements audit.Store. It keeps the hash of the last deleted row, from which verification starts.
 func (l *AuditLog) Prune(ctx context.Context, before time.Time) (expired int, err error) {
 	err = l.db.Update(ctx, func(tx Tx) error {
-		oldest, err := Collect(tx.Query(`SELECT `+auditColumns+` FROM audit_log ORDER BY id LIMIT $1`, pruneBatchSize+1), (*codec.AuditRow).ScanDestinations)
+		oldest, err := Collect(
+			tx.Query(`SELECT `+auditColumns+` FROM audit_log ORDER BY id LIMIT $1`, pruneBatchSize+1),
+			(*codec.AuditRow).ScanDestinations,
+		)
 		for expired = 0; expired < len(oldest)-1 && oldest[expired].At < before.UnixMilli(); {
 			expired++
 		}
@@ -150,7 +156,11 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.AuditRec
 	if q.OldestFirst {
 		order = "id"
 	}
-	rows := l.db.Query(ctx, `SELECT `+auditColumns+` FROM audit_log WHERE `+strings.Join(conditions, " AND ")+` ORDER BY `+order+` LIMIT $1`, args...)
+	rows := l.db.Query(
+		ctx,
+		`SELECT `+auditColumns+` FROM audit_log WHERE `+strings.Join(conditions, " AND ")+` ORDER BY `+order+` LIMIT $1`,
+		args...,
+	)
 	var out []protocol.AuditRecord
 	err := ForEach(rows, (*codec.AuditRow).ScanDestinations, func(row codec.AuditRow) error {
 		record, err := row.Record()
@@ -185,5 +195,9 @@ func VerifyAuditLog(tx Querier, knownHeads []string) (codec.HashChainReport, err
 	}
 	v := codec.NewHashChainVerifier(knownHeads)
 	v.StartAfterPrunedEntry(start)
-	return v.Finish(ForEach(tx.Query(`SELECT `+auditColumns+` FROM audit_log ORDER BY id`), (*codec.AuditRow).ScanDestinations, v.AddAuditRow))
+	return v.Finish(ForEach(
+		tx.Query(`SELECT `+auditColumns+` FROM audit_log ORDER BY id`),
+		(*codec.AuditRow).ScanDestinations,
+		v.AddAuditRow,
+	))
 }

@@ -31,7 +31,12 @@ func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 func (d Documents) Document(ctx context.Context, hash string) (document.Record, error) {
 	r := document.Record{Hash: hash}
 	var info []byte
-	err := scanRequiredRow(d.db.Query(ctx, `SELECT size_bytes, info FROM document WHERE hash = $1`, hash), document.ErrNotFound, &r.SizeBytes, &info)
+	err := scanRequiredRow(
+		d.db.Query(ctx, `SELECT size_bytes, info FROM document WHERE hash = $1`, hash),
+		document.ErrNotFound,
+		&r.SizeBytes,
+		&info,
+	)
 	if err == nil {
 		err = json.Unmarshal(info, &r.Info)
 	}
@@ -44,8 +49,14 @@ func (d Documents) Document(ctx context.Context, hash string) (document.Record, 
 // PutUploader implements document.Store.
 func (d Documents) PutUploader(ctx context.Context, hash, person string) error {
 	return wrapError("record uploader of "+hash, d.db.Update(ctx, func(tx Tx) error {
-		return execRequiringChangedRow(tx, document.ErrNotFound, `INSERT INTO uploader (document, person) SELECT id, $1 FROM document WHERE hash = $2
-			ON CONFLICT (document, person) DO UPDATE SET person = excluded.person`, person, hash)
+		return execRequiringChangedRow(
+			tx,
+			document.ErrNotFound,
+			`INSERT INTO uploader (document, person) SELECT id, $1 FROM document WHERE hash = $2
+			ON CONFLICT (document, person) DO UPDATE SET person = excluded.person`,
+			person,
+			hash,
+		)
 	}))
 }
 
@@ -59,14 +70,23 @@ func (d Documents) PutOriginal(ctx context.Context, hash string, o document.Orig
 
 // UploadedBy implements document.Store.
 func (d Documents) UploadedBy(ctx context.Context, hash, person string) (bool, error) {
-	rows := d.db.Query(ctx, `SELECT 1 FROM document d JOIN uploader u ON u.document = d.id WHERE d.hash = $1 AND u.person = $2`, hash, person)
+	rows := d.db.Query(
+		ctx,
+		`SELECT 1 FROM document d JOIN uploader u ON u.document = d.id WHERE d.hash = $1 AND u.person = $2`,
+		hash,
+		person,
+	)
 	uploaded, err := scanOptional(rows, new(int))
 	return uploaded, wrapError("look up uploader of "+hash, err)
 }
 
 // Original implements document.Store.
 func (d Documents) Original(ctx context.Context, hash string) (o document.OriginalFile, err error) {
-	rows := d.db.Query(ctx, `SELECT o.hash, o.name, o.size_bytes FROM document d JOIN original_file o ON o.document = d.id WHERE d.hash = $1`, hash)
+	rows := d.db.Query(
+		ctx,
+		`SELECT o.hash, o.name, o.size_bytes FROM document d JOIN original_file o ON o.document = d.id WHERE d.hash = $1`,
+		hash,
+	)
 	if err := scanRequiredRow(rows, document.ErrNotFound, &o.Hash, &o.Name, &o.SizeBytes); err != nil {
 		return document.OriginalFile{}, wrapError("look up original file of "+hash, err)
 	}
@@ -75,14 +95,24 @@ func (d Documents) Original(ctx context.Context, hash string) (o document.Origin
 
 // ConvertedFrom implements document.Store.
 func (d Documents) ConvertedFrom(ctx context.Context, original string) ([]string, error) {
-	rows := d.db.Query(ctx, `SELECT d.hash FROM original_file o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC`, original)
+	rows := d.db.Query(
+		ctx,
+		`SELECT d.hash FROM original_file o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC`,
+		original,
+	)
 	hashes, err := Collect(rows, func(hash *string) []any { return []any{hash} })
 	return hashes, wrapError("look up documents converted from "+original, err)
 }
 
 // DeleteDocument implements document.Store. The deletion cascades to the document's pages.
 func (d Documents) DeleteDocument(ctx context.Context, hash string) error {
-	return wrapError("delete document "+hash, updateRecords(ctx, d.db, codec.SelectAllRecordsOfDocument(hash), nil, statement(`DELETE FROM document WHERE hash = $1`, hash)))
+	return wrapError("delete document "+hash, updateRecords(
+		ctx,
+		d.db,
+		codec.SelectAllRecordsOfDocument(hash),
+		nil,
+		statement(`DELETE FROM document WHERE hash = $1`, hash),
+	))
 }
 
 // ListHashes implements document.Store.
@@ -95,7 +125,12 @@ func (d Documents) ListHashes(ctx context.Context) ([]string, error) {
 func (d Documents) Text(ctx context.Context, hash string, page int) (text document.Text, err error) {
 	var encoded []byte
 	var rendererVersion int
-	rows := d.db.Query(ctx, `SELECT p.encoded_text, p.renderer_version FROM document d JOIN page p ON p.document = d.id WHERE d.hash = $1 AND p.number = $2`, hash, page)
+	rows := d.db.Query(
+		ctx,
+		`SELECT p.encoded_text, p.renderer_version FROM document d JOIN page p ON p.document = d.id WHERE d.hash = $1 AND p.number = $2`,
+		hash,
+		page,
+	)
 	if err = scanRequiredRow(rows, document.ErrNotFound, &encoded, &rendererVersion); err == nil {
 		text, err = codec.DecodePageText(encoded)
 	}
@@ -131,8 +166,14 @@ func (d Documents) ListOutdatedText(ctx context.Context, rendererVersion int) ([
 // ListPendingScans implements document.Store.
 func (d Documents) ListPendingScans(ctx context.Context) ([]string, error) {
 	// The condition scan > 0 lets SQLite use the partial index.
-	hashes, err := Collect(d.db.Query(ctx, `SELECT hash FROM document WHERE id IN (SELECT document FROM page WHERE scan_state > 0 AND scan_state = $1) ORDER BY id`,
-		int(document.ScanPending)), func(hash *string) []any { return []any{hash} })
+	hashes, err := Collect(
+		d.db.Query(
+			ctx,
+			`SELECT hash FROM document WHERE id IN (SELECT document FROM page WHERE scan_state > 0 AND scan_state = $1) ORDER BY id`,
+			int(document.ScanPending),
+		),
+		func(hash *string) []any { return []any{hash} },
+	)
 	return hashes, wrapError("list documents with pending scans", err)
 }
 
@@ -140,7 +181,9 @@ func (d Documents) ListPendingScans(ctx context.Context) ([]string, error) {
 func (d Documents) ScannedPages(ctx context.Context, hash string) (scans document.Scans, err error) {
 	type row struct{ page, state int }
 	rows, err := Collect(d.db.Query(ctx, `SELECT p.number, p.scan_state FROM document d JOIN page p ON p.document = d.id
-		WHERE d.hash = $1 AND p.scan_state > 0 ORDER BY p.scan_state, p.number`, hash), func(r *row) []any { return []any{&r.page, &r.state} })
+		WHERE d.hash = $1 AND p.scan_state > 0 ORDER BY p.scan_state, p.number`, hash), func(r *row) []any {
+		return []any{&r.page, &r.state}
+	})
 	for _, r := range rows {
 		switch document.ScanState(r.state) {
 		case document.ScanPending:

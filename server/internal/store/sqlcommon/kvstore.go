@@ -15,7 +15,11 @@ func (s Stores) KVStore() *KVStore { return &KVStore{s.db} }
 
 // List implements kvstore.Store.
 func (s *KVStore) List(ctx context.Context, prefix string) ([]kvstore.File, error) {
-	rows := s.db.Query(ctx, `SELECT name, title, by, at FROM kv_file WHERE substr(name, 1, length(CAST($1 AS text))) = $1 ORDER BY name`, prefix)
+	rows := s.db.Query(
+		ctx,
+		`SELECT name, title, by, at FROM kv_file WHERE substr(name, 1, length(CAST($1 AS text))) = $1 ORDER BY name`,
+		prefix,
+	)
 	files, err := Collect(rows, func(f *kvstore.File) []any { return []any{&f.Name, &f.Title, &f.By, (*UnixMillisTime)(&f.At)} })
 	return files, wrapError("list key-value store", err)
 }
@@ -23,7 +27,13 @@ func (s *KVStore) List(ctx context.Context, prefix string) ([]kvstore.File, erro
 // Open implements kvstore.Store.
 func (s *KVStore) Open(ctx context.Context, name string) (kvstore.File, bool, error) {
 	f := kvstore.File{Name: name}
-	found, err := scanOptional(s.db.Query(ctx, `SELECT title, by, at, data FROM kv_file WHERE name = $1`, name), &f.Title, &f.By, (*UnixMillisTime)(&f.At), &f.Data)
+	found, err := scanOptional(
+		s.db.Query(ctx, `SELECT title, by, at, data FROM kv_file WHERE name = $1`, name),
+		&f.Title,
+		&f.By,
+		(*UnixMillisTime)(&f.At),
+		&f.Data,
+	)
 	if !found {
 		return kvstore.File{}, false, wrapError("read "+name+" from key-value store", err)
 	}
@@ -40,5 +50,8 @@ func (s *KVStore) Put(ctx context.Context, f kvstore.File) error {
 
 // Delete implements kvstore.Store.
 func (s *KVStore) Delete(ctx context.Context, name string) error {
-	return wrapError("delete "+name+" from key-value store", updateRecords(ctx, s.db, codec.SelectKVRecord(name), nil, statement(`DELETE FROM kv_file WHERE name = $1`, name)))
+	return wrapError(
+		"delete "+name+" from key-value store",
+		updateRecords(ctx, s.db, codec.SelectKVRecord(name), nil, statement(`DELETE FROM kv_file WHERE name = $1`, name)),
+	)
 }

@@ -67,8 +67,11 @@ func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 	epoch := rand.Text()
 	err := l.db.Update(ctx, func(tx Tx) error {
 		var hasWrites bool
-		_, err := scanOptional(tx.Query(`SELECT EXISTS (SELECT 1 FROM (`+lastSeqOfEachStreamSQL+`) n
-			LEFT JOIN previous_epoch_position i ON i.person = n.person AND i.stream = n.stream WHERE n.seq > coalesce(i.seq, 0))`), &hasWrites)
+		_, err := scanOptional(
+			tx.Query(`SELECT EXISTS (SELECT 1 FROM (`+lastSeqOfEachStreamSQL+`) n
+			LEFT JOIN previous_epoch_position i ON i.person = n.person AND i.stream = n.stream WHERE n.seq > coalesce(i.seq, 0))`),
+			&hasWrites,
+		)
 		if err != nil {
 			return err
 		}

@@ -25,8 +25,11 @@ func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
 	}
 	return wrapError("queue e-mails", q.db.Update(ctx, func(tx Tx) error {
 		var rowID int64
-		inserted, err := scanOptional(tx.Query(`INSERT INTO mailing (name, meeting, queued_at, expires_at, attachments) VALUES ($1, $2, $3, $4, $5)
-			ON CONFLICT (name) DO NOTHING RETURNING id`, m.ID, m.MeetingID, m.QueuedAt.UnixMilli(), m.Expires.UnixMilli(), string(files)), &rowID)
+		inserted, err := scanOptional(
+			tx.Query(`INSERT INTO mailing (name, meeting, queued_at, expires_at, attachments) VALUES ($1, $2, $3, $4, $5)
+			ON CONFLICT (name) DO NOTHING RETURNING id`, m.ID, m.MeetingID, m.QueuedAt.UnixMilli(), m.Expires.UnixMilli(), string(files)),
+			&rowID,
+		)
 		if !inserted {
 			return err // nil if the mailing is already queued
 		}
@@ -39,8 +42,15 @@ func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
 			batch = append(batch,
 				statement(`UPDATE email SET state = 'replaced', at = $1, body = '' WHERE state = 'waiting' AND person = $2
 					AND mailing IN (SELECT id FROM mailing WHERE meeting = $3)`, m.QueuedAt.UnixMilli(), email.Person, m.MeetingID),
-				statement(`INSERT INTO email (mailing, person, address, state, at, metadata, body) VALUES ($1, $2, $3, 'waiting', $4, $5, $6)`,
-					rowID, email.Person, email.To.Address, m.QueuedAt.UnixMilli(), string(email.Metadata), string(body)))
+				statement(
+					`INSERT INTO email (mailing, person, address, state, at, metadata, body) VALUES ($1, $2, $3, 'waiting', $4, $5, $6)`,
+					rowID,
+					email.Person,
+					email.To.Address,
+					m.QueuedAt.UnixMilli(),
+					string(email.Metadata),
+					string(body),
+				))
 		}
 		return tx.ExecBatch(append(batch, statement(clearAttachmentsSQL)))
 	}))
@@ -101,7 +111,16 @@ func (q *MailQueue) Deliveries(ctx context.Context, meeting string) ([]mailqueue
 	rows := q.db.Query(ctx, `SELECT m.name, l.person, l.address, l.state, l.at, l.code, l.server_reply, l.metadata
 		FROM email l JOIN mailing m ON m.id = l.mailing WHERE m.meeting = $1 ORDER BY m.id, l.person`, meeting)
 	deliveries, err := Collect(rows, func(d *mailqueue.Delivery) []any {
-		return []any{&d.MailingID, &d.Person, &d.Address, &d.State, (*UnixMillisTime)(&d.At), &d.Code, &d.ServerReply, (*[]byte)(&d.Metadata)}
+		return []any{
+			&d.MailingID,
+			&d.Person,
+			&d.Address,
+			&d.State,
+			(*UnixMillisTime)(&d.At),
+			&d.Code,
+			&d.ServerReply,
+			(*[]byte)(&d.Metadata),
+		}
 	})
 	return deliveries, wrapError("read e-mail delivery status", err)
 }

@@ -27,10 +27,19 @@ const lastNoteSeqSQL = `coalesce((SELECT max(seq) FROM note_entry WHERE notebook
 var errSnapshotAhead = errors.New("snapshot is ahead of the last entry")
 
 // Load implements privatenotes.Store.
-func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int) (saved privatenotes.StoredNotebook, err error) {
+func (n *Notes) Load(
+	ctx context.Context,
+	notebook privatenotes.NotebookID,
+	reducerVersion int,
+) (saved privatenotes.StoredNotebook, err error) {
 	err = n.db.View(ctx, func(tx Querier) error {
 		var snapshot privatenotes.Snapshot
-		rows := tx.Query(`SELECT seq, state FROM note_snapshot WHERE notebook = `+notebookIDSQL+` AND reducer_version = $3`, notebook.Person, notebook.Meeting, reducerVersion)
+		rows := tx.Query(
+			`SELECT seq, state FROM note_snapshot WHERE notebook = `+notebookIDSQL+` AND reducer_version = $3`,
+			notebook.Person,
+			notebook.Meeting,
+			reducerVersion,
+		)
 		found, err := scanOptional(rows, &snapshot.Seq, &snapshot.State)
 		if err != nil {
 			return err
@@ -38,8 +47,12 @@ func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, redu
 		if found {
 			saved.Snapshot = &snapshot
 		}
-		rows = tx.Query(`SELECT seq, client, command, at, body FROM note_entry WHERE notebook = `+notebookIDSQL+` AND seq > $3 ORDER BY seq`,
-			notebook.Person, notebook.Meeting, int64(snapshot.Seq))
+		rows = tx.Query(
+			`SELECT seq, client, command, at, body FROM note_entry WHERE notebook = `+notebookIDSQL+` AND seq > $3 ORDER BY seq`,
+			notebook.Person,
+			notebook.Meeting,
+			int64(snapshot.Seq),
+		)
 		saved.Entries, err = Collect(rows, func(e *privatenotes.StoredEvent) []any {
 			return []any{&e.Seq, &e.Client, &e.Command, (*UnixMillisTime)(&e.At), &e.Body}
 		})
@@ -52,9 +65,18 @@ func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, redu
 }
 
 // Append implements privatenotes.Store.
-func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e privatenotes.StoredEvent, results ...privatenotes.CommandResult) error {
+func (n *Notes) Append(
+	ctx context.Context,
+	notebook privatenotes.NotebookID,
+	e privatenotes.StoredEvent,
+	results ...privatenotes.CommandResult,
+) error {
 	return wrapError("save note", n.db.Update(ctx, func(tx Tx) error {
-		_, err := tx.Exec(`INSERT INTO notebook (person, meeting) VALUES ($1, $2) ON CONFLICT (person, meeting) DO NOTHING`, notebook.Person, notebook.Meeting)
+		_, err := tx.Exec(
+			`INSERT INTO notebook (person, meeting) VALUES ($1, $2) ON CONFLICT (person, meeting) DO NOTHING`,
+			notebook.Person,
+			notebook.Meeting,
+		)
 		if err != nil {
 			return err
 		}
@@ -67,8 +89,15 @@ func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e 
 		if e.Seq != lastSeq+1 {
 			return fmt.Errorf("%w: at sequence %d, got %d", privatenotes.ErrConflict, lastSeq, e.Seq)
 		}
-		inserted, err := tx.Exec(`INSERT INTO note_entry (notebook, seq, client, command, at, body) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING`,
-			bookID, int64(e.Seq), e.Client, e.Command, e.At.UnixMilli(), EmptyIfNil(e.Body))
+		inserted, err := tx.Exec(
+			`INSERT INTO note_entry (notebook, seq, client, command, at, body) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING`,
+			bookID,
+			int64(e.Seq),
+			e.Client,
+			e.Command,
+			e.At.UnixMilli(),
+			EmptyIfNil(e.Body),
+		)
 		if err != nil {
 			return err
 		}
@@ -91,7 +120,11 @@ func noteReceiptOwner(notebook privatenotes.NotebookID) string { return "notes/"
 func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privatenotes.CommandResult) error {
 	receipts := make([]engine.Receipt, len(results))
 	for i, r := range results {
-		receipts[i] = engine.Receipt{CommandKey: engine.CommandKey{PersonID: notebook.Person, ClientID: r.Client, CommandID: r.Command}, Code: r.Code, RefusalSubject: r.What}
+		receipts[i] = engine.Receipt{
+			CommandKey:     engine.CommandKey{PersonID: notebook.Person, ClientID: r.Client, CommandID: r.Command},
+			Code:           r.Code,
+			RefusalSubject: r.What,
+		}
 		if r.Seq > 0 {
 			receipts[i].Positions = []protocol.Position{{Seq: r.Seq}} // the notebook implies the stream
 		}
@@ -104,9 +137,20 @@ func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privaten
 }
 
 // Find implements privatenotes.Store.
-func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, client, command string) (privatenotes.CommandResult, bool, error) {
+func (n *Notes) Find(
+	ctx context.Context,
+	notebook privatenotes.NotebookID,
+	client, command string,
+) (privatenotes.CommandResult, bool, error) {
 	result := privatenotes.CommandResult{Client: client, Command: command}
-	rows := n.db.Query(ctx, `SELECT seq FROM note_entry WHERE notebook = `+notebookIDSQL+` AND client = $3 AND command = $4`, notebook.Person, notebook.Meeting, client, command)
+	rows := n.db.Query(
+		ctx,
+		`SELECT seq FROM note_entry WHERE notebook = `+notebookIDSQL+` AND client = $3 AND command = $4`,
+		notebook.Person,
+		notebook.Meeting,
+		client,
+		command,
+	)
 	found, err := scanOptional(rows, &result.Seq)
 	if err != nil {
 		return privatenotes.CommandResult{}, false, wrapError("find note", err)
@@ -114,7 +158,11 @@ func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, clie
 	if found {
 		return result, true, nil
 	}
-	receipt, found, err := NewLog(n.db).Receipt(ctx, noteReceiptOwner(notebook), engine.CommandKey{PersonID: notebook.Person, ClientID: client, CommandID: command})
+	receipt, found, err := NewLog(n.db).Receipt(ctx, noteReceiptOwner(notebook), engine.CommandKey{
+		PersonID:  notebook.Person,
+		ClientID:  client,
+		CommandID: command,
+	})
 	if err != nil || !found {
 		return privatenotes.CommandResult{}, false, err
 	}
@@ -143,8 +191,14 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 		return ctx.Err()
 	}
 	return wrapError("delete notes", n.db.Update(ctx, func(tx Tx) error {
-		rows := tx.Query(`SELECT seq, client, command FROM note_entry WHERE notebook = `+notebookIDSQL+` AND seq BETWEEN $3 AND $4 AND seq < `+lastNoteSeqSQL,
-			notebook.Person, notebook.Meeting, int64(slices.Min(seqs)), int64(slices.Max(seqs)))
+		rows := tx.Query(
+			`SELECT seq, client, command FROM note_entry WHERE notebook = `+notebookIDSQL+
+				` AND seq BETWEEN $3 AND $4 AND seq < `+lastNoteSeqSQL,
+			notebook.Person,
+			notebook.Meeting,
+			int64(slices.Min(seqs)),
+			int64(slices.Max(seqs)),
+		)
 		results, err := Collect(rows, func(r *privatenotes.CommandResult) []any { return []any{&r.Seq, &r.Client, &r.Command} })
 		if err != nil {
 			return err
@@ -152,7 +206,12 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 		results = slices.DeleteFunc(results, func(r privatenotes.CommandResult) bool { return !slices.Contains(seqs, r.Seq) })
 		var deletes []Statement
 		for _, r := range results {
-			deletes = append(deletes, statement(`DELETE FROM note_entry WHERE notebook = `+notebookIDSQL+` AND seq = $3`, notebook.Person, notebook.Meeting, int64(r.Seq)))
+			deletes = append(deletes, statement(
+				`DELETE FROM note_entry WHERE notebook = `+notebookIDSQL+` AND seq = $3`,
+				notebook.Person,
+				notebook.Meeting,
+				int64(r.Seq),
+			))
 		}
 		if err := tx.ExecBatch(deletes); err != nil {
 			return err

@@ -47,7 +47,10 @@ func ForEach[T any](rows Rows, fields func(*T) []any, do func(T) error) error {
 // Collect reads all rows and closes them. fields returns the scan destinations for one row.
 func Collect[T any](rows Rows, fields func(*T) []any) ([]T, error) {
 	var out []T
-	if err := ForEach(rows, fields, func(row T) error { out = append(out, row); return nil }); err != nil {
+	if err := ForEach(rows, fields, func(row T) error {
+		out = append(out, row)
+		return nil
+	}); err != nil {
 		return nil, err
 	}
 	return out, nil

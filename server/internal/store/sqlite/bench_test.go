@@ -24,12 +24,20 @@ func commandBatch(seq uint64, size int) engine.LogWriteBatch {
 	for i := range uint64(size) {
 		command := fmt.Sprintf("0198f0b2-7a4e-7cc1-9d5e-%012x", seq+i)
 		b.Entries = append(b.Entries, engine.LogEntry{
-			Stream: meeting, Seq: seq + i, CommandID: command, At: time.UnixMilli(1_790_000_000_000),
-			By: "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e", Body: benchBody,
+			Stream:    meeting,
+			Seq:       seq + i,
+			CommandID: command,
+			At:        time.UnixMilli(1_790_000_000_000),
+			By:        "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e",
+			Body:      benchBody,
 		})
 		b.Receipts = append(b.Receipts, engine.Receipt{
-			CommandKey: engine.CommandKey{PersonID: "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e", ClientID: "0198f0b2-1111-7cc1-9d5e-1f2a3b4c5d6e", CommandID: command},
-			Positions:  []protocol.Position{{Stream: meeting, Seq: seq + i}},
+			CommandKey: engine.CommandKey{
+				PersonID:  "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e",
+				ClientID:  "0198f0b2-1111-7cc1-9d5e-1f2a3b4c5d6e",
+				CommandID: command,
+			},
+			Positions: []protocol.Position{{Stream: meeting, Seq: seq + i}},
 		})
 	}
 	return b
@@ -155,7 +163,10 @@ func benchPage(page int) (text document.Text) {
 		var line document.Line
 		for x := range 12 {
 			word := fmt.Sprintf("từ%d", (page*31+y*17+x*x)%5_000)
-			line.Words = append(line.Words, document.Word{Text: word, Box: document.Box{X: float32(x) * 41.37, Y: float32(y)*16.1 + 50, W: 30 + float32(x*y%7)/3, H: 12.6}})
+			line.Words = append(line.Words, document.Word{
+				Text: word,
+				Box:  document.Box{X: float32(x) * 41.37, Y: float32(y)*16.1 + 50, W: 30 + float32(x*y%7)/3, H: 12.6},
+			})
 		}
 		text.Lines = append(text.Lines, line)
 	}

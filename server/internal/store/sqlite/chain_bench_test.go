@@ -17,7 +17,13 @@ func BenchmarkChainHash(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
-	e := engine.LogEntry{Stream: "meeting/m", CommandID: strings.Repeat("c", 36), At: time.UnixMilli(1_790_000_000_000), By: strings.Repeat("p", 36), Body: []byte(strings.Repeat("x", 130))}
+	e := engine.LogEntry{
+		Stream:    "meeting/m",
+		CommandID: strings.Repeat("c", 36),
+		At:        time.UnixMilli(1_790_000_000_000),
+		By:        strings.Repeat("p", 36),
+		Body:      []byte(strings.Repeat("x", 130)),
+	}
 	var appendTime, hashTime time.Duration
 	var hasher codec.ChainHasher
 	var last codec.ChainHash
@@ -29,7 +35,15 @@ func BenchmarkChainHash(b *testing.B) {
 		}
 		appendTime += time.Since(start)
 		start = time.Now()
-		row := codec.EventRow{Owner: "meeting/m", Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, Body: e.Body}
+		row := codec.EventRow{
+			Owner:   "meeting/m",
+			Stream:  e.Stream,
+			Seq:     int64(e.Seq),
+			Command: e.CommandID,
+			At:      e.At.UnixMilli(),
+			By:      e.By,
+			Body:    e.Body,
+		}
 		last = row.ComputeHash(last, &hasher)
 		hashTime += time.Since(start)
 	}

@@ -92,7 +92,12 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 		return "", fmt.Errorf("open %s: %w", path, err)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	bodies, err := collectStrings(queryRows(ctx, db, `SELECT e.body FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name = ? ORDER BY e.seq`, protocol.RoomStream))
+	bodies, err := collectStrings(queryRows(
+		ctx,
+		db,
+		`SELECT e.body FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name = ? ORDER BY e.seq`,
+		protocol.RoomStream,
+	))
 	if err != nil {
 		return "", fmt.Errorf("read the room's name: %w", err)
 	}

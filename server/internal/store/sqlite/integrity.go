@@ -22,7 +22,8 @@ const largeTableNamesSQL = `'entry', 'receipt', 'snapshot', 'snapshot_chunk', 'p
 // quickCheck checks the file size and the small tables that are needed at startup.
 func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	var pages, size int64
-	err := db.QueryRowContext(ctx, `SELECT (SELECT page_count FROM pragma_page_count), (SELECT page_size FROM pragma_page_size)`).Scan(&pages, &size)
+	err := db.QueryRowContext(ctx, `SELECT (SELECT page_count FROM pragma_page_count), (SELECT page_size FROM pragma_page_size)`).
+		Scan(&pages, &size)
 	if err != nil {
 		return wrapCorruptionError(err)
 	}
@@ -37,7 +38,11 @@ func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	} else if frames == 0 && file.Size() < pages*size {
 		return fmt.Errorf("%w: the file has %d bytes of %d", ErrDamaged, file.Size(), pages*size)
 	}
-	tables, err := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'search_index%' AND name NOT IN (`+largeTableNamesSQL+`)`))
+	tables, err := collectStrings(queryRows(
+		ctx,
+		db,
+		`SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'search_index%' AND name NOT IN (`+largeTableNamesSQL+`)`,
+	))
 	if err != nil {
 		return wrapCorruptionError(err)
 	}

@@ -90,7 +90,10 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
 	const pages = 30
-	err := db.Documents().PutDocument(t.Context(), document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, pages)}})
+	err := db.Documents().PutDocument(t.Context(), document.Record{
+		Hash: hash,
+		Info: document.Info{PageSizes: make([]document.Size, pages)},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -127,7 +130,10 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	}
 	found := 0
 	db = openAt(t, dir)
-	err = db.Documents().Search(t.Context(), []string{hash}, parseQuery(t, "từ1"), 0, func(string, int, document.Text) bool { found++; return true })
+	err = db.Documents().Search(t.Context(), []string{hash}, parseQuery(t, "từ1"), 0, func(string, int, document.Text) bool {
+		found++
+		return true
+	})
 	if err != nil || found == 0 {
 		t.Errorf("found on %d pages, %v", found, err)
 	}

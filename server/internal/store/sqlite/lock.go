@@ -35,7 +35,8 @@ func lockDir(dir string) (*dirLock, error) {
 	}
 	if err := tryLock(f); err != nil {
 		if errors.Is(err, errLockHeld) {
-			err = fmt.Errorf("%w: another server%s is running in %s; stop it, or choose another folder", ErrLocked, describeLockHolder(f), dir)
+			err = fmt.Errorf("%w: another server%s is running in %s; stop it, or choose another folder",
+				ErrLocked, describeLockHolder(f), dir)
 		} else {
 			err = fmt.Errorf("lock %s: %w", dir, err)
 		}

@@ -21,7 +21,12 @@ func tryExclusiveLock(path string) error {
 		return err
 	}
 	defer func() { _ = f.Close() }()
-	return syscall.FcntlFlock(f.Fd(), syscall.F_SETLK, &syscall.Flock_t{Type: syscall.F_WRLCK, Whence: io.SeekStart, Start: 1<<30 + 2, Len: 510})
+	return syscall.FcntlFlock(f.Fd(), syscall.F_SETLK, &syscall.Flock_t{
+		Type:   syscall.F_WRLCK,
+		Whence: io.SeekStart,
+		Start:  1<<30 + 2,
+		Len:    510,
+	})
 }
 
 // The integrity check must not release SQLite's file locks. Without these locks, another program such as sqlite3 could

@@ -76,7 +76,16 @@ func (c *txn) appendEntry(owner string, e engine.LogEntry) error {
 	if e.Seq != last+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, last, e.Seq)
 	}
-	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.EmptyIfNil(e.Body)}
+	row := codec.EventRow{
+		Owner:   owner,
+		Stream:  e.Stream,
+		Seq:     int64(e.Seq),
+		Command: e.CommandID,
+		At:      e.At.UnixMilli(),
+		By:      e.By,
+		For:     e.For,
+		Body:    sqlcommon.EmptyIfNil(e.Body),
+	}
 	hash := row.ComputeHash(c.lastHash, &c.writer.hasher)
 	_, err = c.execStmt(c.writer.addEntryStmt, stream, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:])
 	if err != nil {

@@ -103,7 +103,11 @@ func checkIntegrity(ctx context.Context, db *sql.DB) error {
 	if !errors.Is(err, ErrDamaged) {
 		return err
 	}
-	tables, listErr := collectStrings(queryRows(ctx, db, `SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'search_index%'`))
+	tables, listErr := collectStrings(queryRows(
+		ctx,
+		db,
+		`SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'search_index%'`,
+	))
 	if listErr != nil || len(tables) == 0 {
 		return err
 	}

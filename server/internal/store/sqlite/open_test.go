@@ -201,7 +201,10 @@ func TestClose(t *testing.T) {
 		owner := fmt.Sprint(i)
 		wg.Go(func() {
 			for {
-				err := db.Log().Append(ctx, engine.LogWriteBatch{Owner: owner, Entries: []engine.LogEntry{{Stream: owner, Seq: stored[i] + 1}}})
+				err := db.Log().Append(ctx, engine.LogWriteBatch{
+					Owner:   owner,
+					Entries: []engine.LogEntry{{Stream: owner, Seq: stored[i] + 1}},
+				})
 				if err != nil {
 					if !errors.Is(err, sqlite.ErrClosed) {
 						t.Errorf("Append: %v", err)

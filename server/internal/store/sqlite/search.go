@@ -17,7 +17,11 @@ import (
 // registerSearchFuncs registers the SQL functions that normalize page text, which are needed to index text that is
 // already stored.
 var registerSearchFuncs = sync.OnceFunc(func() {
-	for name, form := range map[string]func(string) string{"search_exact": text.ExactForm, "search_folded": text.FoldedForm, "search_loose": text.LooseForm} {
+	for name, form := range map[string]func(string) string{
+		"search_exact":  text.ExactForm,
+		"search_folded": text.FoldedForm,
+		"search_loose":  text.LooseForm,
+	} {
 		sqlite.MustRegisterDeterministicScalarFunction(name, 1, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
 			page, ok := args[0].(string)
 			if !ok {
@@ -30,18 +34,35 @@ var registerSearchFuncs = sync.OnceFunc(func() {
 
 // indexPage replaces the search index entry of a page.
 func (c *txn) indexPage(hash string, page int, encoded string) error {
-	if _, err := c.Exec(`DELETE FROM search_index WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || encoded == "" {
+	if _, err := c.Exec(
+		`DELETE FROM search_index WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`,
+		page,
+		hash,
+	); err != nil || encoded == "" {
 		return err
 	}
 	forms := text.SearchableForms(encoded)
-	_, err := c.Exec(`INSERT INTO search_index (rowid, exact, folded, loose) SELECT id << 20 | ?, ?, ?, ? FROM document WHERE hash = ?`, page, forms.Exact, forms.Folded, forms.Loose, hash)
+	_, err := c.Exec(
+		`INSERT INTO search_index (rowid, exact, folded, loose) SELECT id << 20 | ?, ?, ?, ? FROM document WHERE hash = ?`,
+		page,
+		forms.Exact,
+		forms.Folded,
+		forms.Loose,
+		hash,
+	)
 	return err
 }
 
 // Search implements document.Store. It queries the search index separately for each document, in the order of hashes.
 // Each query covers only that document's pages, so a search stays fast even with many stored documents or a very common
 // word.
-func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
+func (d *Documents) Search(
+	ctx context.Context,
+	hashes []string,
+	q text.Query,
+	skip int,
+	found func(hash string, page int, text document.Text) bool,
+) error {
 	list, err := json.Marshal(hashes)
 	if err != nil {
 		return fmt.Errorf("search: %w", err)

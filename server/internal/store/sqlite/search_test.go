@@ -59,10 +59,16 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 	db = openAt(t, dir)
 	for _, page := range []int{1, 150, pages} {
 		got := 0
-		err := db.Documents().Search(t.Context(), []string{hash}, parseQuery(t, fmt.Sprintf("trang%d", page)), 0, func(_ string, page int, _ document.Text) bool {
-			got = page
-			return true
-		})
+		err := db.Documents().Search(
+			t.Context(),
+			[]string{hash},
+			parseQuery(t, fmt.Sprintf("trang%d", page)),
+			0,
+			func(_ string, page int, _ document.Text) bool {
+				got = page
+				return true
+			},
+		)
 		if err != nil || got != page {
 			t.Errorf("page %d: found on %d, %v", page, got, err)
 		}

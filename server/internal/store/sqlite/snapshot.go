@@ -15,7 +15,13 @@ const snapshotChunkSize = 256 << 10
 
 func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducerVersion int) ([]engine.Snapshot, error) {
 	const from = ` FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id `
-	rows := queryRows(ctx, tx, `SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer_version = ? ORDER BY s.id`, owner, reducerVersion)
+	rows := queryRows(
+		ctx,
+		tx,
+		`SELECT s.name, p.seq, p.state`+from+`WHERE o.name = ? AND p.reducer_version = ? ORDER BY s.id`,
+		owner,
+		reducerVersion,
+	)
 	snapshots, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err != nil {
 		return nil, err
@@ -98,7 +104,13 @@ func (c *txn) saveLastSnapshotChunk(owner string, reducerVersion int, s engine.S
 	if err != nil {
 		return err
 	}
-	_, err = c.Exec(`DELETE FROM snapshot_chunk WHERE stream = ? AND ((reducer_version, seq) != (?, ?) OR chunk >= ?)`, stream, reducerVersion, int64(s.Seq), before)
+	_, err = c.Exec(
+		`DELETE FROM snapshot_chunk WHERE stream = ? AND ((reducer_version, seq) != (?, ?) OR chunk >= ?)`,
+		stream,
+		reducerVersion,
+		int64(s.Seq),
+		before,
+	)
 	if err != nil {
 		return err
 	}

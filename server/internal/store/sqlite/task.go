@@ -15,13 +15,24 @@ import (
 func (c *txn) saveTask(t engine.TaskRow) error {
 	people := strings.Join(t.People, " ") // IDs contain no spaces
 	var oldPeople string
-	if err := c.conn.QueryRowContext(c.ctx, `SELECT ifnull((SELECT people FROM task WHERE id = ?), '')`, t.TaskID).Scan(&oldPeople); err != nil {
+	if err := c.conn.QueryRowContext(c.ctx, `SELECT ifnull((SELECT people FROM task WHERE id = ?), '')`, t.TaskID).
+		Scan(&oldPeople); err != nil {
 		return err
 	}
-	_, err := c.Exec(`INSERT INTO task (id, root_task, assigner, meeting, due_date, finished, changed_at, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+	_, err := c.Exec(
+		`INSERT INTO task (id, root_task, assigner, meeting, due_date, finished, changed_at, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
 		ON CONFLICT (id) DO UPDATE SET root_task = excluded.root_task, assigner = excluded.assigner, meeting = excluded.meeting, due_date = excluded.due_date,
 			finished = excluded.finished, changed_at = excluded.changed_at, people = excluded.people, body = excluded.body`,
-		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), people, sqlcommon.EmptyIfNil(t.Body))
+		t.TaskID,
+		t.RootTaskID,
+		t.AssignerID,
+		t.MeetingID,
+		t.DueDate,
+		t.Finished,
+		t.ChangedAt.UnixMilli(),
+		people,
+		sqlcommon.EmptyIfNil(t.Body),
+	)
 	if err != nil || oldPeople == people {
 		return err
 	}
@@ -53,7 +64,17 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 	}
 	var out []engine.TaskRow
 	err := sqlcommon.ForEach(queryRows(ctx, db, query, args...), func(r *row) []any {
-		return []any{&r.TaskID, &r.RootTaskID, &r.AssignerID, &r.MeetingID, &r.DueDate, &r.Finished, (*sqlcommon.UnixMillisTime)(&r.ChangedAt), &r.people, &r.Body}
+		return []any{
+			&r.TaskID,
+			&r.RootTaskID,
+			&r.AssignerID,
+			&r.MeetingID,
+			&r.DueDate,
+			&r.Finished,
+			(*sqlcommon.UnixMillisTime)(&r.ChangedAt),
+			&r.people,
+			&r.Body,
+		}
 	}, func(r row) error {
 		r.People = strings.Fields(r.people)
 		out = append(out, r.TaskRow)
@@ -67,7 +88,9 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 // tasksQuery builds the SQL query for a task filter.
 func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 	var b strings.Builder
-	b.WriteString(`SELECT t.id, t.root_task, t.assigner, t.meeting, t.due_date, t.finished, t.changed_at, t.people, t.body FROM task t WHERE 1`)
+	b.WriteString(
+		`SELECT t.id, t.root_task, t.assigner, t.meeting, t.due_date, t.finished, t.changed_at, t.people, t.body FROM task t WHERE 1`,
+	)
 	for _, f := range []struct{ text, value string }{
 		{` AND t.id = ?`, filter.Task},
 		{` AND t.assigner = ?`, filter.Assigner},

@@ -112,14 +112,30 @@ func newBenchmarkTask(b *testing.B, n int, now time.Time) engine.TaskRow {
 	}
 	assignedAt := now.AddDate(0, 0, -30)
 	x := task.Task{
-		ID: task.ID(fmt.Sprintf("t-%05d", n)), Description: "Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị", Due: now.AddDate(0, 0, n%60-20).Format(time.DateOnly),
-		Assigner: party(n), Assignee: party(n/500 + n + 1), Helpers: []task.Party{party(n/500 + n + 200)}, State: task.Accepted, AssignedAt: assignedAt, Since: assignedAt, UpdatedAt: assignedAt,
+		ID:          task.ID(fmt.Sprintf("t-%05d", n)),
+		Description: "Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị",
+		Due:         now.AddDate(0, 0, n%60-20).Format(time.DateOnly),
+		Assigner:    party(n),
+		Assignee:    party(n/500 + n + 1),
+		Helpers:     []task.Party{party(n/500 + n + 200)},
+		State:       task.Accepted,
+		AssignedAt:  assignedAt,
+		Since:       assignedAt,
+		UpdatedAt:   assignedAt,
 	}
 	body, err := json.Marshal(x)
 	if err != nil {
 		b.Fatal(err)
 	}
-	row := engine.TaskRow{TaskID: string(x.ID), RootTaskID: string(x.ID), AssignerID: string(x.Assigner.Person), MeetingID: fmt.Sprint("m-", n/50), DueDate: x.Due, ChangedAt: assignedAt, Body: body}
+	row := engine.TaskRow{
+		TaskID:     string(x.ID),
+		RootTaskID: string(x.ID),
+		AssignerID: string(x.Assigner.Person),
+		MeetingID:  fmt.Sprint("m-", n/50),
+		DueDate:    x.Due,
+		ChangedAt:  assignedAt,
+		Body:       body,
+	}
 	for _, p := range x.InvolvedPeople() {
 		row.People = append(row.People, string(p))
 	}

@@ -16,7 +16,12 @@ import (
 // VerifyChains verifies the hash chains of the event log and the audit log in the database at path. It can run while a
 // server uses the database. knownHeads lists hashes that were once the last hash of a chain; the report says which were
 // found. Each inspect function is then called with a view of the database snapshot that was verified.
-func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect ...func(codec.View) error) (out codec.HashChainReports, err error) {
+func VerifyChains(
+	ctx context.Context,
+	path string,
+	knownHeads []string,
+	inspect ...func(codec.View) error,
+) (out codec.HashChainReports, err error) {
 	if _, err := os.Stat(path); err != nil {
 		return out, fmt.Errorf("no room database: %w", err)
 	}
@@ -51,7 +56,8 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 func newSnapshotForVerification(ctx context.Context, tx *sql.Tx, chains codec.HashChainReports) codec.View {
 	query := sqlcommon.ToCodecQuery(querier{ctx, tx}.Query)
 	return codec.View{
-		Chains: chains, Query: query,
+		Chains: chains,
+		Query:  query,
 		LoadSnapshots: func(owner string, reducer int) ([]engine.Snapshot, error) {
 			return querySnapshots(ctx, tx, owner, reducer)
 		},

@@ -38,7 +38,13 @@ type streamKey struct{ owner, name string }
 const maxCachedIDs = 10_000
 
 func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*writer, error) {
-	w := &writer{conn: db, interruptReaders: interruptReaders, ownerIDByName: map[string]int64{}, streamIDByKey: map[streamKey]int64{}, lastSeqByStream: map[int64]uint64{}}
+	w := &writer{
+		conn:             db,
+		interruptReaders: interruptReaders,
+		ownerIDByName:    map[string]int64{},
+		streamIDByKey:    map[streamKey]int64{},
+		lastSeqByStream:  map[int64]uint64{},
+	}
 	for _, s := range []struct {
 		to   **sql.Stmt
 		text string
@@ -54,8 +60,11 @@ func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*wri
 		{&w.addReceiptStmt, `INSERT INTO receipt (owner, person, client, command, result) VALUES (?, ?, ?, ?, ?)`},
 		{&w.putSummaryStmt, `INSERT INTO meeting_summary (meeting, changed_at, body) VALUES (?, ?, ?)
 			ON CONFLICT (meeting) DO UPDATE SET changed_at = excluded.changed_at, body = excluded.body`},
-		{&w.putTextStmt, `INSERT INTO page (document, number, text, encoded_text, renderer_version, scan_state) SELECT id, ?, ?, ?, ?, ? FROM document WHERE hash = ?
-			ON CONFLICT (document, number) DO UPDATE SET text = excluded.text, encoded_text = excluded.encoded_text, renderer_version = excluded.renderer_version, scan_state = excluded.scan_state`},
+		{
+			&w.putTextStmt,
+			`INSERT INTO page (document, number, text, encoded_text, renderer_version, scan_state) SELECT id, ?, ?, ?, ?, ? FROM document WHERE hash = ?
+			ON CONFLICT (document, number) DO UPDATE SET text = excluded.text, encoded_text = excluded.encoded_text, renderer_version = excluded.renderer_version, scan_state = excluded.scan_state`,
+		},
 	} {
 		var err error
 		if *s.to, err = db.PrepareContext(ctx, s.text); err != nil {

@@ -85,7 +85,9 @@ func TestAppendUsesCachedIDs(t *testing.T) {
 	defer func() { _ = db.Close() }()
 	write := func(seq uint64) error {
 		return db.Log().Append(t.Context(), engine.LogWriteBatch{
-			Owner: "room", Entries: []engine.LogEntry{{Stream: "room", Seq: seq}}, Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{CommandID: strconv.FormatUint(seq, 10)}}},
+			Owner:    "room",
+			Entries:  []engine.LogEntry{{Stream: "room", Seq: seq}},
+			Receipts: []engine.Receipt{{CommandKey: engine.CommandKey{CommandID: strconv.FormatUint(seq, 10)}}},
 		})
 	}
 	if err := write(1); err != nil {
@@ -140,8 +142,12 @@ func TestQueryPlans(t *testing.T) {
 		id, parent, unused int
 		text               string
 	}
-	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastEntryTimeSQL: {"room"}, findStreamsWithFileSQL: {strings.Repeat("a", 64)},
-		sqlcommon.EntriesWhereSQL(hasFileSQL): {""}} {
+	for query, values := range map[string][]any{
+		loadEntriesSQL:                        {1, "room"},
+		lastEntryTimeSQL:                      {"room"},
+		findStreamsWithFileSQL:                {strings.Repeat("a", 64)},
+		sqlcommon.EntriesWhereSQL(hasFileSQL): {""},
+	} {
 		rows := queryRows(t.Context(), db.readDB, "EXPLAIN QUERY PLAN "+query, values...)
 		plan, err := sqlcommon.Collect(rows, func(l *planStep) []any { return []any{&l.id, &l.parent, &l.unused, &l.text} })
 		if err != nil {

@@ -46,7 +46,8 @@ func newSession(person roster.PersonID, number byte, minutes int) account.Stored
 		ID:        fmt.Sprintf("s%d", number),
 		Person:    person,
 		Device:    protocol.Device{ID: fmt.Sprintf("d%d", number), Name: "Máy tính bảng “phòng họp”", Shared: number%2 == 0},
-		StartedAt: at, ExpiresAt: at.Add(12 * time.Hour),
+		StartedAt: at,
+		ExpiresAt: at.Add(12 * time.Hour),
 	}}
 }
 

@@ -18,8 +18,18 @@ func RunAuditStoreTests(t *testing.T, setup func(t *testing.T) (open func() audi
 }
 
 func newSignInRecord(minutes int, person, kind string) protocol.SignInRecord {
-	return protocol.SignInRecord{At: testTime.Add(time.Duration(minutes) * time.Minute), What: kind, Person: person, Name: "Đỗ Khắc Tường",
-		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.SignInFromLocalNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
+	return protocol.SignInRecord{
+		At:          testTime.Add(time.Duration(minutes) * time.Minute),
+		What:        kind,
+		Person:      person,
+		Name:        "Đỗ Khắc Tường",
+		Device:      protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true},
+		From:        protocol.SignInFromLocalNetwork,
+		Unencrypted: true,
+		Code:        "wrong_pin",
+		Times:       3,
+		By:          "Trần Thu Vân",
+	}
 }
 
 func testAuditFind(t *testing.T, open func() audit.Store) {
@@ -28,7 +38,10 @@ func testAuditFind(t *testing.T, open func() audit.Store) {
 		t.Errorf("Head of an empty log = %q, %v", head, err)
 	}
 	all := []protocol.SignInRecord{
-		newSignInRecord(0, "p1", protocol.SignedIn), newSignInRecord(1, "", protocol.SignInRefused), newSignInRecord(2, "p1", protocol.SignInRefused), newSignInRecord(3, "p2", protocol.SignedIn),
+		newSignInRecord(0, "p1", protocol.SignedIn),
+		newSignInRecord(1, "", protocol.SignInRefused),
+		newSignInRecord(2, "p1", protocol.SignInRefused),
+		newSignInRecord(3, "p2", protocol.SignedIn),
 	}
 	all[2].Category = protocol.AuditGuessing
 	all[3].Category = protocol.AuditDocuments
@@ -127,9 +140,19 @@ func testAuditRetention(t *testing.T, open func() audit.Store) {
 // testAuditReports checks that a device's report is stored once per person, also after a restart.
 func testAuditReports(t *testing.T, open func() audit.Store) {
 	report := func(person, id string) protocol.AuditRecord {
-		return protocol.AuditRecord{At: testTime, What: protocol.AuditOpened, Category: protocol.AuditDocuments, Person: person, ReportID: id}
+		return protocol.AuditRecord{
+			At:       testTime,
+			What:     protocol.AuditOpened,
+			Category: protocol.AuditDocuments,
+			Person:   person,
+			ReportID: id,
+		}
 	}
-	for _, batch := range [][]protocol.AuditRecord{{report("p1", "a"), report("p1", "a")}, {report("p1", "a")}, {report("p1", "a"), report("p2", "a"), report("p1", "b")}} {
+	for _, batch := range [][]protocol.AuditRecord{
+		{report("p1", "a"), report("p1", "a")},
+		{report("p1", "a")},
+		{report("p1", "a"), report("p2", "a"), report("p1", "b")},
+	} {
 		if err := open().Add(t.Context(), batch...); err != nil {
 			t.Fatal(err)
 		}

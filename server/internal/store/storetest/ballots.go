@@ -15,7 +15,11 @@ const testVoteID = "m/i/v"
 // RunBallotStoreTests tests an implementation of ballotbox.Store. The parameter setup is described at RunEventLogTests.
 func RunBallotStoreTests(t *testing.T, setup func(t *testing.T) (open func() ballotbox.Store)) {
 	for name, test := range map[string]func(*testing.T, func() ballotbox.Store){
-		"persistence": testBallotsPersist, "claims": testClaimKeepsFirstTokenOfEachPerson, "keys": testVoteKeyNeverChanges, "slot overflow": testFullBallotSlotGrows, "many marks": testBallotWithManyMarks,
+		"persistence":   testBallotsPersist,
+		"claims":        testClaimKeepsFirstTokenOfEachPerson,
+		"keys":          testVoteKeyNeverChanges,
+		"slot overflow": testFullBallotSlotGrows,
+		"many marks":    testBallotWithManyMarks,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, setup(t)) })
 	}

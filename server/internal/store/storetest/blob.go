@@ -26,8 +26,13 @@ func RunBlobStoreTests(t *testing.T, setup func(t *testing.T) (open func() docum
 		name string
 		test func(t *testing.T, open func() document.BlobStore)
 	}{
-		{"Read", testBlobsRead}, {"Deduplicate", testBlobsDeduplicate}, {"Delete", testBlobsDelete}, {"Failures", testBlobsFailures}, {"BadHashes", testBlobsBadHashes},
-		{"ResumeUpload", testBlobsResumeUpload}, {"UploadLimits", testBlobsUploadLimits},
+		{"Read", testBlobsRead},
+		{"Deduplicate", testBlobsDeduplicate},
+		{"Delete", testBlobsDelete},
+		{"Failures", testBlobsFailures},
+		{"BadHashes", testBlobsBadHashes},
+		{"ResumeUpload", testBlobsResumeUpload},
+		{"UploadLimits", testBlobsUploadLimits},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -139,7 +144,11 @@ func testBlobsFailures(t *testing.T, open func() document.BlobStore) {
 	}{
 		"one byte too many": {t.Context(), strings.NewReader("12345678901"), blob.ErrTooLarge},
 		"cut off":           {t.Context(), readerFailingAfter([]byte("12345")), errConnectionLost},
-		"cut off by HTTP":   {t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)), io.ErrUnexpectedEOF},
+		"cut off by HTTP": {
+			t.Context(),
+			io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)),
+			io.ErrUnexpectedEOF,
+		},
 		"cancelled context": {cancelled, strings.NewReader("12345"), errConnectionLost},
 	} {
 		if _, err := s.Put(c.ctx, c.r, 10); !errors.Is(err, c.want) {
@@ -155,7 +164,15 @@ func testBlobsFailures(t *testing.T, open func() document.BlobStore) {
 
 func testBlobsBadHashes(t *testing.T, open func() document.BlobStore) {
 	s := open()
-	for _, hash := range []string{"", "ab", "../../../etc/passwd", strings.Repeat("A", 64), strings.Repeat("g", 64), strings.Repeat("a", 63) + "/", strings.Repeat("a", 65)} {
+	for _, hash := range []string{
+		"",
+		"ab",
+		"../../../etc/passwd",
+		strings.Repeat("A", 64),
+		strings.Repeat("g", 64),
+		strings.Repeat("a", 63) + "/",
+		strings.Repeat("a", 65),
+	} {
 		if _, err := s.Open(hash); !errors.Is(err, blob.ErrBadHash) {
 			t.Errorf("open %q: %v", hash, err)
 		}
@@ -179,7 +196,15 @@ func testBlobsResumeUpload(t *testing.T, open func() document.BlobStore) {
 			if err != nil || progress.Hash != sha256Hex(content[:progress.SizeBytes]) {
 				t.Fatalf("UploadProgress() = %+v, %v", progress, err)
 			}
-			_, err = s.ResumeUpload(t.Context(), key, progress.SizeBytes, size, readerFailingAfter(content[progress.SizeBytes:max(cutAt, int(progress.SizeBytes))]), 1<<20, nil)
+			_, err = s.ResumeUpload(
+				t.Context(),
+				key,
+				progress.SizeBytes,
+				size,
+				readerFailingAfter(content[progress.SizeBytes:max(cutAt, int(progress.SizeBytes))]),
+				1<<20,
+				nil,
+			)
 			if !errors.Is(err, errConnectionLost) {
 				t.Fatal(err)
 			}

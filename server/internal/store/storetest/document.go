@@ -148,7 +148,11 @@ func testDocumentPendingText(t *testing.T, open func() document.Store) {
 	a := fakeHash("a")
 	b := fakeHash("b")
 	c := fakeHash("c")
-	check(document.PendingText{Hash: a, NextPage: 1}, document.PendingText{Hash: b, NextPage: 1}, document.PendingText{Hash: c, NextPage: 1})
+	check(
+		document.PendingText{Hash: a, NextPage: 1},
+		document.PendingText{Hash: b, NextPage: 1},
+		document.PendingText{Hash: c, NextPage: 1},
+	)
 	putText(t, s, a, 1, document.Text{})
 	putText(t, s, b, 1, pageText("x"))
 	putText(t, s, c, 2, pageText("x"))
@@ -218,7 +222,10 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 		recognized := scans.RecognizedCount
 		coverage, err := s.Coverage(t.Context(), []string{a})
 		err = errors.Join(listErr, pagesErr, err)
-		if err != nil || fmt.Sprint(hashes) != fmt.Sprint(wantHashes) || fmt.Sprint(pending, recognized) != wantPages || coverage[a] != wantCoverage {
+		if err != nil ||
+			fmt.Sprint(hashes) != fmt.Sprint(wantHashes) ||
+			fmt.Sprint(pending, recognized) != wantPages ||
+			coverage[a] != wantCoverage {
 			t.Errorf("documents %v, pending %v, recognised %d, coverage %+v, error %v", hashes, pending, recognized, coverage[a], err)
 		}
 	}
@@ -228,7 +235,12 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 	put(a, 3, document.ScanRecognized, "read")
 	put(b, 1, document.ScanPending)
 	s = open()
-	check([]string{b, a}, "[2 4] 1", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 1, PendingScans: 2})
+	check([]string{b, a}, "[2 4] 1", document.TextCoverage{
+		TotalPages:     5,
+		ExtractedPages: 4,
+		BlankPages:     1,
+		PendingScans:   2,
+	})
 	put(a, 2, document.NotScanned)
 	put(a, 4, document.ScanRecognized, "stamp", "read")
 	check([]string{b}, "[] 2", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 2})

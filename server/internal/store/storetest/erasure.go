@@ -15,7 +15,14 @@ func testLogFindsEntriesByText(t *testing.T, open func() engine.Log) {
 	l := open()
 	var entries []engine.LogEntry
 	for _, body := range []string{`{"hash":"a%"}`, `{"HASH":"a%"}`, `{"hash":"ab"}`, `{"n":"é","hash":"a%_"}`} {
-		entries = append(entries, engine.LogEntry{Stream: "meeting/m", Seq: uint64(len(entries)) + 1, CommandID: "c", At: testTime, By: "an", Body: []byte(body)})
+		entries = append(entries, engine.LogEntry{
+			Stream:    "meeting/m",
+			Seq:       uint64(len(entries)) + 1,
+			CommandID: "c",
+			At:        testTime,
+			By:        "an",
+			Body:      []byte(body),
+		})
 	}
 	mustAppend(t, l, engine.LogWriteBatch{Owner: "meeting/m", Entries: entries})
 	found, err := l.EntriesContaining(t.Context(), `"hash":"a%`)

@@ -11,10 +11,22 @@ import (
 func RunKVStoreTests(t *testing.T, setup func(t *testing.T) (open func() kvstore.Store)) {
 	open := setup(t)
 	s := open()
-	first := kvstore.File{Name: "form/minutes", Title: "Mẫu biên bản.docx", By: "p1", At: testTime, Data: []byte("PK\x00first")}
+	first := kvstore.File{
+		Name:  "form/minutes",
+		Title: "Mẫu biên bản.docx",
+		By:    "p1",
+		At:    testTime,
+		Data:  []byte("PK\x00first"),
+	}
 	other := kvstore.File{Name: "form/notice", Title: "Mẫu.docx", By: "p2", At: testTime, Data: []byte{0}}
 	outsidePrefix := kvstore.File{Name: "forms", Title: "_", By: "p2", At: testTime, Data: []byte("x")}
-	for _, f := range []kvstore.File{outsidePrefix, other, {Name: first.Name, Title: "cũ", By: "p2", At: testTime, Data: []byte("old")}, first} {
+	for _, f := range []kvstore.File{outsidePrefix, other, {
+		Name:  first.Name,
+		Title: "cũ",
+		By:    "p2",
+		At:    testTime,
+		Data:  []byte("old"),
+	}, first} {
 		if err := s.Put(t.Context(), f); err != nil {
 			t.Fatal(err)
 		}

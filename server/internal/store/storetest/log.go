@@ -62,8 +62,12 @@ var testTime = time.Date(2026, 3, 5, 12, 0, 0, 123_000_000, time.UTC)
 
 func newEntry(stream string, seq uint64) engine.LogEntry {
 	return engine.LogEntry{
-		Stream: stream, Seq: seq, CommandID: fmt.Sprintf("command-%s-%d", stream, seq), At: testTime, By: "p1",
-		Body: fmt.Appendf(nil, `{"kind":"page-turned","v":1,"data":{"page":%d}}`, seq),
+		Stream:    stream,
+		Seq:       seq,
+		CommandID: fmt.Sprintf("command-%s-%d", stream, seq),
+		At:        testTime,
+		By:        "p1",
+		Body:      fmt.Appendf(nil, `{"kind":"page-turned","v":1,"data":{"page":%d}}`, seq),
 	}
 }
 
@@ -155,7 +159,14 @@ func testLogFindsStreamsThatAttachFile(t *testing.T, open func() engine.Log) {
 
 func testLogOrder(t *testing.T, open func() engine.Log) {
 	l := open()
-	want := []engine.LogEntry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 2), newEntry(agendaItemStream, 3), newEntry(meetingStream, 3)}
+	want := []engine.LogEntry{
+		newEntry(meetingStream, 1),
+		newEntry(agendaItemStream, 1),
+		newEntry(meetingStream, 2),
+		newEntry(agendaItemStream, 2),
+		newEntry(agendaItemStream, 3),
+		newEntry(meetingStream, 3),
+	}
 	mustAppend(t, l, newBatch(want[:3]...))
 	mustAppend(t, l, newBatch(want[3]))
 	mustAppend(t, l, newBatch(want[4:]...))
@@ -165,8 +176,13 @@ func testLogOrder(t *testing.T, open func() engine.Log) {
 func testLogPreservesUnusualValues(t *testing.T, open func() engine.Log) {
 	l := open()
 	e := engine.LogEntry{
-		Stream: agendaItemStream, Seq: 1, CommandID: "lệnh “một”", At: time.Date(1969, 7, 20, 20, 17, 40, 999_000_000, time.UTC),
-		By: "đồng chí'; --", For: "ông/bà", Body: []byte("{\"data\":\"\\u0000 ữ\"}\xff\x00"),
+		Stream:    agendaItemStream,
+		Seq:       1,
+		CommandID: "lệnh “một”",
+		At:        time.Date(1969, 7, 20, 20, 17, 40, 999_000_000, time.UTC),
+		By:        "đồng chí'; --",
+		For:       "ông/bà",
+		Body:      []byte("{\"data\":\"\\u0000 ữ\"}\xff\x00"),
 	}
 	mustAppend(t, l, newBatch(e))
 	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), e)
@@ -249,13 +265,20 @@ func testLogReopen(t *testing.T, open func() engine.Log) {
 		t.Fatal(err)
 	}
 	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
-	receipt := engine.Receipt{CommandKey: key, Positions: []protocol.Position{{Stream: agendaItemStream, Seq: 1}, {Stream: meetingStream, Seq: 2}}}
+	receipt := engine.Receipt{
+		CommandKey: key,
+		Positions:  []protocol.Position{{Stream: agendaItemStream, Seq: 1}, {Stream: meetingStream, Seq: 2}},
+	}
 	summary := engine.StoredMeetingSummary{MeetingID: "m1", ChangedAt: testTime, Body: []byte(`{"title":"Phiên họp"}`)}
 	mustAppend(t, l, engine.LogWriteBatch{
-		Owner: testStreamOwner, Entries: []engine.LogEntry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)},
-		Receipts: []engine.Receipt{receipt}, Summary: &summary,
+		Owner:    testStreamOwner,
+		Entries:  []engine.LogEntry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)},
+		Receipts: []engine.Receipt{receipt},
+		Summary:  &summary,
 	})
-	err = l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{{Stream: meetingStream, Seq: 1, State: []byte("s")}})
+	err = l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{
+		{Stream: meetingStream, Seq: 1, State: []byte("s")},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

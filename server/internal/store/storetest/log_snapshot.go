@@ -84,7 +84,13 @@ func testLogDuplicateReceipt(t *testing.T, open func() engine.Log) {
 
 func testLogSnapshots(t *testing.T, open func() engine.Log) {
 	l := open()
-	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2), newEntry(meetingStream, 3), newEntry(agendaItemStream, 2)))
+	mustAppend(t, l, newBatch(
+		newEntry(meetingStream, 1),
+		newEntry(agendaItemStream, 1),
+		newEntry(meetingStream, 2),
+		newEntry(meetingStream, 3),
+		newEntry(agendaItemStream, 2),
+	))
 	snapshots := []engine.Snapshot{
 		{Stream: meetingStream, Seq: 2, State: []byte("state\x00of the meeting")},
 		{Stream: agendaItemStream, Seq: 0, State: []byte("empty")},
@@ -324,7 +330,9 @@ func testLogLength(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 1)))
 	mustAppend(t, l, engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{newEntry("room", 1)}})
-	err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{{Stream: meetingStream, Seq: 2, State: []byte("s")}})
+	err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{
+		{Stream: meetingStream, Seq: 2, State: []byte("s")},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

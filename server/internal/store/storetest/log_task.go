@@ -18,9 +18,17 @@ func testLogAppendsBatchForSeveralOwners(t *testing.T, open func() engine.Log) {
 		return engine.LogWriteBatch{Owner: name, Entries: []engine.LogEntry{newEntry(name, seq)}}
 	}
 	receipt := engine.Receipt{CommandKey: engine.CommandKey{PersonID: "an", ClientID: "c", CommandID: "k1"}}
-	mustAppend(t, l, engine.LogWriteBatch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, OtherOwners: []engine.LogWriteBatch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)}})
+	mustAppend(t, l, engine.LogWriteBatch{
+		Owner:       "tasks",
+		Receipts:    []engine.Receipt{receipt},
+		OtherOwners: []engine.LogWriteBatch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)},
+	})
 	row := engine.TaskRow{TaskID: "t9", RootTaskID: "t9", People: []string{"an"}}
-	err := l.Append(t.Context(), engine.LogWriteBatch{Owner: "tasks", Tasks: []engine.TaskRow{row}, OtherOwners: []engine.LogWriteBatch{batchFor("task/t1", 2), batchFor("tasks/an", 2), batchFor("tasks/binh", 1)}})
+	err := l.Append(t.Context(), engine.LogWriteBatch{
+		Owner:       "tasks",
+		Tasks:       []engine.TaskRow{row},
+		OtherOwners: []engine.LogWriteBatch{batchFor("task/t1", 2), batchFor("tasks/an", 2), batchFor("tasks/binh", 1)},
+	})
 	if !errors.Is(err, engine.ErrConflict) {
 		t.Fatalf("Append with a used sequence number: %v", err)
 	}
@@ -41,24 +49,48 @@ func testLogAppendsBatchForSeveralOwners(t *testing.T, open func() engine.Log) {
 func testLogTasks(t *testing.T, open func() engine.Log) {
 	l := open()
 	row := func(id, assigner, meeting string, finished bool, people ...string) engine.TaskRow {
-		return engine.TaskRow{TaskID: id, RootTaskID: "t1", AssignerID: assigner, MeetingID: meeting, DueDate: "2026-12-15", People: people, Finished: finished, ChangedAt: testTime, Body: fmt.Appendf(nil, "{%q}", id)}
+		return engine.TaskRow{
+			TaskID:     id,
+			RootTaskID: "t1",
+			AssignerID: assigner,
+			MeetingID:  meeting,
+			DueDate:    "2026-12-15",
+			People:     people,
+			Finished:   finished,
+			ChangedAt:  testTime,
+			Body:       fmt.Appendf(nil, "{%q}", id),
+		}
 	}
 	all := []engine.TaskRow{
-		row("t1", "an", "m1", false, "an", "binh"), row("t2", "an", "", true, "an", "binh"), row("t3", "binh", "m1", false, "binh", "chi"), row("t4", "chi", "m2", false, "chi"),
+		row("t1", "an", "m1", false, "an", "binh"),
+		row("t2", "an", "", true, "an", "binh"),
+		row("t3", "binh", "m1", false, "binh", "chi"),
+		row("t4", "chi", "m2", false, "chi"),
 	}
 	local := all[3]
 	local.ChangedAt = testTime.In(time.FixedZone("", 7*3600))
-	mustAppend(t, l, engine.LogWriteBatch{Owner: "tasks", Tasks: []engine.TaskRow{row("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
+	mustAppend(t, l, engine.LogWriteBatch{
+		Owner: "tasks",
+		Tasks: []engine.TaskRow{row("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local},
+	})
 	mustAppend(t, l, engine.LogWriteBatch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
 	for range 2 {
 		for _, c := range []struct {
 			filter engine.TaskFilter
 			want   []int
 		}{
-			{engine.TaskFilter{}, []int{0, 1, 2, 3}}, {engine.TaskFilter{Task: "t3"}, []int{2}}, {engine.TaskFilter{Task: "t"}, nil},
-			{engine.TaskFilter{Assigner: "an"}, []int{0, 1}}, {engine.TaskFilter{Assigner: "an", OnlyOpen: true}, []int{0}}, {engine.TaskFilter{Assigner: "dung"}, nil},
-			{engine.TaskFilter{Person: "binh"}, []int{0, 1, 2}}, {engine.TaskFilter{Person: "binh", Meeting: "m1"}, []int{0, 2}}, {engine.TaskFilter{Person: "dung"}, nil},
-			{engine.TaskFilter{Meeting: "m2"}, []int{3}}, {engine.TaskFilter{Meeting: "m9"}, nil}, {engine.TaskFilter{OnlyOpen: true}, []int{0, 2, 3}},
+			{engine.TaskFilter{}, []int{0, 1, 2, 3}},
+			{engine.TaskFilter{Task: "t3"}, []int{2}},
+			{engine.TaskFilter{Task: "t"}, nil},
+			{engine.TaskFilter{Assigner: "an"}, []int{0, 1}},
+			{engine.TaskFilter{Assigner: "an", OnlyOpen: true}, []int{0}},
+			{engine.TaskFilter{Assigner: "dung"}, nil},
+			{engine.TaskFilter{Person: "binh"}, []int{0, 1, 2}},
+			{engine.TaskFilter{Person: "binh", Meeting: "m1"}, []int{0, 2}},
+			{engine.TaskFilter{Person: "dung"}, nil},
+			{engine.TaskFilter{Meeting: "m2"}, []int{3}},
+			{engine.TaskFilter{Meeting: "m9"}, nil},
+			{engine.TaskFilter{OnlyOpen: true}, []int{0, 2, 3}},
 		} {
 			var want []engine.TaskRow
 			for _, n := range c.want {

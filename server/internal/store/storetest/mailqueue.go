@@ -22,11 +22,24 @@ func RunMailQueueStoreTests(t *testing.T, setup func(t *testing.T) (open func() 
 func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	at := time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)
 	email := func(person roster.PersonID, metadata string) mailqueue.Email {
-		return mailqueue.Email{Person: person, To: mail.Address{Name: "Trần Thị " + string(person), Address: string(person) + "@hailam.gov.vn"},
-			Subject: "Giấy mời", Text: "Kính mời", Calendar: []byte("BEGIN"), CalendarMethod: "REQUEST", Metadata: json.RawMessage(metadata)}
+		return mailqueue.Email{
+			Person:         person,
+			To:             mail.Address{Name: "Trần Thị " + string(person), Address: string(person) + "@hailam.gov.vn"},
+			Subject:        "Giấy mời",
+			Text:           "Kính mời",
+			Calendar:       []byte("BEGIN"),
+			CalendarMethod: "REQUEST",
+			Metadata:       json.RawMessage(metadata),
+		}
 	}
-	first := mailqueue.Mailing{ID: "one", MeetingID: "m", QueuedAt: at, Expires: at.Add(time.Hour),
-		Attachments: []mailqueue.Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: []byte{0, 1, 255}}}, Emails: []mailqueue.Email{email("a", "1"), email("b", "1"), email("c", "1")}}
+	first := mailqueue.Mailing{
+		ID:          "one",
+		MeetingID:   "m",
+		QueuedAt:    at,
+		Expires:     at.Add(time.Hour),
+		Attachments: []mailqueue.Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: []byte{0, 1, 255}}},
+		Emails:      []mailqueue.Email{email("a", "1"), email("b", "1"), email("c", "1")},
+	}
 	s := open()
 	duplicate := first
 	duplicate.Emails = []mailqueue.Email{email("d", "1")}
@@ -44,7 +57,14 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 		}
 	}
 	sent := mailqueue.Delivery{MailingID: "one", Person: "a", State: mailqueue.Sent, At: at.Add(time.Second)}
-	refused := mailqueue.Delivery{MailingID: "one", Person: "b", State: mailqueue.Refused, At: at.Add(2 * time.Second), Code: protocol.MailNoMailbox, ServerReply: "550 không có"}
+	refused := mailqueue.Delivery{
+		MailingID:   "one",
+		Person:      "b",
+		State:       mailqueue.Refused,
+		At:          at.Add(2 * time.Second),
+		Code:        protocol.MailNoMailbox,
+		ServerReply: "550 không có",
+	}
 	saveOutcome(sent)
 	saveOutcome(refused)
 	saveOutcome(mailqueue.Delivery{MailingID: "one", Person: "a", State: mailqueue.Refused, At: at.Add(time.Minute)}) // already sent: final
@@ -52,8 +72,20 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	s = open()
 	wantPendingMailings(t, s, first)
 
-	second := mailqueue.Mailing{ID: "two", MeetingID: "m", QueuedAt: at.Add(time.Minute), Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("a", "2"), email("c", "2")}}
-	other := mailqueue.Mailing{ID: "three", MeetingID: "n", QueuedAt: at, Expires: at.Add(time.Hour), Emails: []mailqueue.Email{email("c", "1")}}
+	second := mailqueue.Mailing{
+		ID:        "two",
+		MeetingID: "m",
+		QueuedAt:  at.Add(time.Minute),
+		Expires:   at.Add(time.Hour),
+		Emails:    []mailqueue.Email{email("a", "2"), email("c", "2")},
+	}
+	other := mailqueue.Mailing{
+		ID:        "three",
+		MeetingID: "n",
+		QueuedAt:  at,
+		Expires:   at.Add(time.Hour),
+		Emails:    []mailqueue.Email{email("c", "1")},
+	}
 	for _, m := range []mailqueue.Mailing{other, second} {
 		if err := s.Add(t.Context(), m); err != nil {
 			t.Fatal(err)
@@ -65,14 +97,25 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 			t.Errorf("IsPending(%s) = %v, %v", mailing, got, err)
 		}
 	}
-	saveOutcome(mailqueue.Delivery{MailingID: "one", Person: "c", State: mailqueue.Refused, At: at.Add(time.Hour)}) // already replaced: final
+	// already replaced: final
+	saveOutcome(mailqueue.Delivery{MailingID: "one", Person: "c", State: mailqueue.Refused, At: at.Add(time.Hour)})
 	s = open()
 	records, err := s.Deliveries(t.Context(), "m")
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []mailqueue.Delivery{sent, refused, {MailingID: "one", Person: "c", State: mailqueue.Replaced, At: second.QueuedAt},
-		{MailingID: "two", Person: "a", State: mailqueue.Waiting, At: second.QueuedAt}, {MailingID: "two", Person: "c", State: mailqueue.Waiting, At: second.QueuedAt}}
+	want := []mailqueue.Delivery{sent, refused, {
+		MailingID: "one",
+		Person:    "c",
+		State:     mailqueue.Replaced,
+		At:        second.QueuedAt,
+	},
+		{MailingID: "two", Person: "a", State: mailqueue.Waiting, At: second.QueuedAt}, {
+			MailingID: "two",
+			Person:    "c",
+			State:     mailqueue.Waiting,
+			At:        second.QueuedAt,
+		}}
 	for i := range want {
 		want[i].Address = string(want[i].Person) + "@hailam.gov.vn"
 		want[i].Metadata = json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
@@ -106,7 +149,13 @@ func testMailQueueContacts(t *testing.T, open func() mailqueue.Store) {
 	for _, set := range []struct {
 		person roster.PersonID
 		to     roster.Contact
-	}{{"a", roster.Contact{Mail: "a@hailam.gov.vn"}}, {"b", roster.Contact{Phone: "0912345678"}}, {"a", roster.Contact{Mail: "a2@hailam.gov.vn", Phone: "113"}}, {"b", roster.Contact{}}, {"c", roster.Contact{}}} {
+	}{
+		{"a", roster.Contact{Mail: "a@hailam.gov.vn"}},
+		{"b", roster.Contact{Phone: "0912345678"}},
+		{"a", roster.Contact{Mail: "a2@hailam.gov.vn", Phone: "113"}},
+		{"b", roster.Contact{}},
+		{"c", roster.Contact{}},
+	} {
 		if err := s.SetContact(t.Context(), set.person, set.to); err != nil {
 			t.Fatal(err)
 		}

@@ -18,8 +18,16 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 		name string
 		test func(t *testing.T, open func() privatenotes.Store)
 	}{
-		{"Order", testNotesOrder}, {"Conflict", testNotesConflict}, {"FindCommand", testNotesFindCommand}, {"ResultsWithoutEntries", testNotesStoreSavesResultOfNoOpCommand}, {"Isolation", testNotebooksAreKeptSeparate},
-		{"Snapshots", testNotesSnapshots}, {"Reopen", testNotesReopen}, {"Concurrent", testNotesConcurrent}, {"Compact", testNotesCompact}, {"DeletePerson", testNotesDeletePerson},
+		{"Order", testNotesOrder},
+		{"Conflict", testNotesConflict},
+		{"FindCommand", testNotesFindCommand},
+		{"ResultsWithoutEntries", testNotesStoreSavesResultOfNoOpCommand},
+		{"Isolation", testNotebooksAreKeptSeparate},
+		{"Snapshots", testNotesSnapshots},
+		{"Reopen", testNotesReopen},
+		{"Concurrent", testNotesConcurrent},
+		{"Compact", testNotesCompact},
+		{"DeletePerson", testNotesDeletePerson},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -28,7 +36,13 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 var testNotebook = privatenotes.NotebookID{Person: "an", Meeting: "m1"}
 
 func newNoteEntry(seq uint64) privatenotes.StoredEvent {
-	return privatenotes.StoredEvent{Seq: seq, Client: "c", Command: fmt.Sprint("k", seq), At: testTime, Body: fmt.Appendf(nil, `{"n":%d}`, seq)}
+	return privatenotes.StoredEvent{
+		Seq:     seq,
+		Client:  "c",
+		Command: fmt.Sprint("k", seq),
+		At:      testTime,
+		Body:    fmt.Appendf(nil, `{"n":%d}`, seq),
+	}
 }
 
 func appendNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.NotebookID, all ...privatenotes.StoredEvent) {
@@ -60,7 +74,9 @@ func testNotesOrder(t *testing.T, open func() privatenotes.Store) {
 	local := newNoteEntry(2)
 	local.At = testTime.In(time.FixedZone("", 7*3600))
 	appendNotes(t, s, testNotebook, newNoteEntry(1), local, newNoteEntry(3))
-	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{
+		Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)},
+	})
 }
 
 func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
@@ -68,7 +84,12 @@ func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
 	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2))
 	duplicate := newNoteEntry(3)
 	duplicate.Command = "k1"
-	for name, e := range map[string]privatenotes.StoredEvent{"duplicate sequence number": newNoteEntry(2), "gap": newNoteEntry(4), "zero": newNoteEntry(0), "duplicate command": duplicate} {
+	for name, e := range map[string]privatenotes.StoredEvent{
+		"duplicate sequence number": newNoteEntry(2),
+		"gap":                       newNoteEntry(4),
+		"zero":                      newNoteEntry(0),
+		"duplicate command":         duplicate,
+	} {
 		if err := s.Append(t.Context(), testNotebook, e); !errors.Is(err, privatenotes.ErrConflict) {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -78,7 +99,9 @@ func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
 		t.Errorf("Append to a new notebook at sequence 2: %v", err)
 	}
 	appendNotes(t, s, testNotebook, newNoteEntry(3))
-	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{
+		Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)},
+	})
 }
 
 func testNotesFindCommand(t *testing.T, open func() privatenotes.Store) {
@@ -90,8 +113,11 @@ func testNotesFindCommand(t *testing.T, open func() privatenotes.Store) {
 		seq             uint64
 		ok              bool
 	}{
-		{testNotebook, "c", "k2", 2, true}, {testNotebook, "c", "k3", 0, false}, {testNotebook, "other", "k2", 0, false},
-		{privatenotes.NotebookID{Person: "an", Meeting: "m2"}, "c", "k2", 0, false}, {privatenotes.NotebookID{Person: "binh", Meeting: "m1"}, "c", "k2", 0, false},
+		{testNotebook, "c", "k2", 2, true},
+		{testNotebook, "c", "k3", 0, false},
+		{testNotebook, "other", "k2", 0, false},
+		{privatenotes.NotebookID{Person: "an", Meeting: "m2"}, "c", "k2", 0, false},
+		{privatenotes.NotebookID{Person: "binh", Meeting: "m1"}, "c", "k2", 0, false},
 	} {
 		if result, ok, err := s.Find(t.Context(), c.book, c.client, c.command); result.Seq != c.seq || ok != c.ok || err != nil {
 			t.Errorf("Find %+v: %+v, %t, %v", c, result, ok, err)
@@ -166,7 +192,9 @@ func testNotesSnapshots(t *testing.T, open func() privatenotes.Store) {
 	}
 	want := snap(2)
 	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Snapshot: &want, Entries: []privatenotes.StoredEvent{newNoteEntry(3)}})
-	wantNotes(t, s, testNotebook, 2, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
+	wantNotes(t, s, testNotebook, 2, privatenotes.StoredNotebook{
+		Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)},
+	})
 }
 
 func testNotesReopen(t *testing.T, open func() privatenotes.Store) {
@@ -177,7 +205,10 @@ func testNotesReopen(t *testing.T, open func() privatenotes.Store) {
 	}
 	for range 2 {
 		s = open()
-		wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Snapshot: &privatenotes.Snapshot{Seq: 1, State: []byte("s")}, Entries: []privatenotes.StoredEvent{newNoteEntry(2)}})
+		wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{
+			Snapshot: &privatenotes.Snapshot{Seq: 1, State: []byte("s")},
+			Entries:  []privatenotes.StoredEvent{newNoteEntry(2)},
+		})
 	}
 	appendNotes(t, s, testNotebook, newNoteEntry(3))
 }
@@ -224,8 +255,13 @@ func testNotesCompact(t *testing.T, open func() privatenotes.Store) {
 		t.Error(err)
 	}
 	s = open()
-	wantNotes(t, s, testNotebook, 2, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(3), newNoteEntry(5)}})
-	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")}, Entries: []privatenotes.StoredEvent{newNoteEntry(3), newNoteEntry(5)}})
+	wantNotes(t, s, testNotebook, 2, privatenotes.StoredNotebook{
+		Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(3), newNoteEntry(5)},
+	})
+	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{
+		Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")},
+		Entries:  []privatenotes.StoredEvent{newNoteEntry(3), newNoteEntry(5)},
+	})
 	wantNotes(t, s, other, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2)}})
 	if result, ok, err := s.Find(t.Context(), testNotebook, "c", "k4"); !ok || err != nil || result.Seq != 4 || result.Code != "" {
 		t.Errorf("Find for a compacted entry = %+v, %v, %v", result, ok, err)

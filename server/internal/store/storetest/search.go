@@ -15,7 +15,10 @@ func textFromLines(lines ...string) (out document.Text) {
 	for y, line := range lines {
 		var words document.Line
 		for x, w := range strings.Fields(line) {
-			words.Words = append(words.Words, document.Word{Text: w, Box: document.Box{X: float32(x) * 40, Y: float32(y) * 16, W: 38, H: 12}})
+			words.Words = append(words.Words, document.Word{
+				Text: w,
+				Box:  document.Box{X: float32(x) * 40, Y: float32(y) * 16, W: 38, H: 12},
+			})
 		}
 		out.Lines = append(out.Lines, words)
 	}
@@ -53,10 +56,19 @@ func searchPages(t *testing.T, s document.Store, input string, skip, limit int, 
 func testDocumentSearch(t *testing.T, open func() document.Store) {
 	s := open()
 	for digit, pages := range map[string][]document.Text{
-		"a": {textFromLines("Tổng mức Đầu", "tư công năm 2027"), {}, textFromLines("dau tu (khong dau)"), textFromLines("ĐẦU-TƯ CÔNG: 12%", "đầu tư")},
+		"a": {
+			textFromLines("Tổng mức Đầu", "tư công năm 2027"),
+			{},
+			textFromLines("dau tu (khong dau)"),
+			textFromLines("ĐẦU-TƯ CÔNG: 12%", "đầu tư"),
+		},
 		"b": {textFromLines("hoà bình"), textFromLines("Hòa Bình", `"OR" NEAR * công`)},
 		"c": {textFromLines("đầu tư")},
-		"e": {textFromLines("ngân sách nhà nƣớc", "số 05/2026/QĐ-UBND"), textFromLines("1.250 tỷ, CV20261755"), textFromLines("1250 ngan sach")},
+		"e": {
+			textFromLines("ngân sách nhà nƣớc", "số 05/2026/QĐ-UBND"),
+			textFromLines("1.250 tỷ, CV20261755"),
+			textFromLines("1250 ngan sach"),
+		},
 	} {
 		putDocument(t, s, newDocument(digit, 10))
 		for i := len(pages); i > 0; i-- {
@@ -159,7 +171,10 @@ func testDocumentTextCoverage(t *testing.T, open func() document.Store) {
 	for i, text := range []document.Text{textFromLines("chữ"), {}, {Truncated: true}} {
 		putText(t, s, fakeHash("a"), i+1, text)
 	}
-	want := map[string]document.TextCoverage{fakeHash("a"): {TotalPages: 4, ExtractedPages: 3, BlankPages: 2}, fakeHash("b"): {TotalPages: 2}}
+	want := map[string]document.TextCoverage{
+		fakeHash("a"): {TotalPages: 4, ExtractedPages: 3, BlankPages: 2},
+		fakeHash("b"): {TotalPages: 2},
+	}
 	for range 2 {
 		got, err := s.Coverage(t.Context(), []string{fakeHash("b"), fakeHash("c"), fakeHash("a")})
 		if err != nil || !reflect.DeepEqual(got, want) {
@@ -187,7 +202,12 @@ func PutNearMissSample(t *testing.T, s document.Store) {
 // CheckNearMissSample checks that the search index has all forms of the text that PutNearMissSample stored.
 func CheckNearMissSample(t *testing.T, s document.Store) {
 	t.Helper()
-	for input, want := range map[string]int{"nhà nước cấp": nearMissSamplePages, "nha nuoc": nearMissSamplePages, "~1250": nearMissSamplePages, "1250": 0} {
+	for input, want := range map[string]int{
+		"nhà nước cấp": nearMissSamplePages,
+		"nha nuoc":     nearMissSamplePages,
+		"~1250":        nearMissSamplePages,
+		"1250":         0,
+	} {
 		if got := len(strings.Fields(searchPages(t, s, input, 0, 2*nearMissSamplePages, "a"))); got != want {
 			t.Errorf("%q is found on %d pages, want %d", input, got, want)
 		}

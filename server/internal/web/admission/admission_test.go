@@ -110,7 +110,11 @@ func TestUploadsAreLimitedByAccountAndDay(t *testing.T) {
 		{"a", "12345", -1, evening, admission.ErrQuotaExceeded},
 		{"a", "12345", 5, evening.Add(time.Hour), nil},
 	} {
-		body, err := c.LimitUpload(strings.NewReader(step.body), step.length, admission.Quota{Account: step.account, Bytes: 10, Now: step.now})
+		body, err := c.LimitUpload(strings.NewReader(step.body), step.length, admission.Quota{
+			Account: step.account,
+			Bytes:   10,
+			Now:     step.now,
+		})
 		if err == nil {
 			_, err = io.ReadAll(body)
 		}

@@ -46,7 +46,12 @@ func (h *OfficialHandler) storeAnswerForm(r httpx.Request, o officialRequest) er
 		return httpx.ErrNotFound
 	}
 	// Stored files are never deleted, so do not store one for a command that will be refused.
-	_, err = meeting.Decide(o.state, meeting.Actor{Person: who, IsServer: true}, command(answeredAt, placeholderFile, official.Anchor{}), h.Registry.Now())
+	_, err = meeting.Decide(
+		o.state,
+		meeting.Actor{Person: who, IsServer: true},
+		command(answeredAt, placeholderFile, official.Anchor{}),
+		h.Registry.Now(),
+	)
 	if err != nil {
 		return err
 	}

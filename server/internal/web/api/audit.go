@@ -45,8 +45,11 @@ const (
 // Register adds h's routes.
 func (h *AuditHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.ReadAuditLog, h.listRecords,
-		httpx.Route{Summary: "Read the audit log", Produces: "csv",
-			Allow: func(c httpx.Caller) bool { return c.Person.IsAuditor() || c.Person.IsAdmin() }})
+		httpx.Route{
+			Summary:  "Read the audit log",
+			Produces: "csv",
+			Allow:    func(c httpx.Caller) bool { return c.Person.IsAuditor() || c.Person.IsAdmin() },
+		})
 	httpx.Handle(r, protocol.ReportActivities, h.recordActivities,
 		httpx.Route{Summary: "Report the documents opened or printed on this device", Routine: true})
 }
@@ -64,7 +67,8 @@ func (h *AuditHandler) listRecords(r httpx.Request) error {
 	if !isAuditor && len(q.Categories) == 0 {
 		q.Categories = signInCategories
 	}
-	if !isAuditor && slices.ContainsFunc(q.Categories, func(c protocol.AuditCategory) bool { return !slices.Contains(signInCategories, c) }) {
+	if !isAuditor &&
+		slices.ContainsFunc(q.Categories, func(c protocol.AuditCategory) bool { return !slices.Contains(signInCategories, c) }) {
 		return httpx.ErrNotAllowed
 	}
 	records, head, err := h.recordAndRead(r, q)
@@ -73,10 +77,21 @@ func (h *AuditHandler) listRecords(r httpx.Request) error {
 	}
 	room := h.Registry.Roster().State()
 	if r.Query("format") == "csv" {
-		table := generator.AuditLog{Room: room.Name, Made: h.Now(), Lines: records, Head: head, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+		table := generator.AuditLog{
+			Room:      room.Name,
+			Made:      h.Now(),
+			Lines:     records,
+			Head:      head,
+			Zone:      workday.VietnamTimeZone,
+			Translate: h.Translator.FormatVietnamese,
+		}
 		return sendGenerated(r, "Nhật ký giám sát.csv", table.CSV)
 	}
-	page := protocol.AuditLog{Records: append([]protocol.AuditRecord{}, records...), Head: head, RetentionDays: int(room.Profile.Policy().AuditRetention / (24 * time.Hour))}
+	page := protocol.AuditLog{
+		Records:       append([]protocol.AuditRecord{}, records...),
+		Head:          head,
+		RetentionDays: int(room.Profile.Policy().AuditRetention / (24 * time.Hour)),
+	}
 	if len(records) == q.Limit {
 		page.Next = records[len(records)-1].ID
 	}
@@ -96,7 +111,9 @@ func (h *AuditHandler) addAlerts(r httpx.Request, page *protocol.AuditLog) error
 		page.Forwarding = h.Forwarding()
 	}
 	alerts, err := h.Log.Find(r.Context(), audit.Query{
-		Categories: []protocol.AuditCategory{protocol.AuditAlerts, protocol.AuditGuessing}, From: h.Now().AddDate(0, 0, -recentAlertDays), Limit: auditPageSize,
+		Categories: []protocol.AuditCategory{protocol.AuditAlerts, protocol.AuditGuessing},
+		From:       h.Now().AddDate(0, 0, -recentAlertDays),
+		Limit:      auditPageSize,
 	})
 	page.Alerts = len(alerts)
 	return err
@@ -159,7 +176,12 @@ func (h *AuditHandler) recordAndRead(r httpx.Request, q audit.Query) (records []
 
 // parseAuditQuery parses the filter. Days are in the room's time zone, and the last day is inclusive.
 func parseAuditQuery(query url.Values) (q audit.Query, err error) {
-	q = audit.Query{PersonID: query.Get("person"), OnlyRefused: query.Get("refused") == "1", Text: query.Get("text"), Limit: auditPageSize}
+	q = audit.Query{
+		PersonID:    query.Get("person"),
+		OnlyRefused: query.Get("refused") == "1",
+		Text:        query.Get("text"),
+		Limit:       auditPageSize,
+	}
 	if before := query.Get("before"); before != "" {
 		if q.BeforeID, err = strconv.ParseInt(before, 10, 64); err != nil || q.BeforeID <= 0 {
 			return q, httpx.NewBadRequestError("before")
@@ -211,7 +233,12 @@ func (h *AuditHandler) recordActivities(r httpx.Request, body protocol.DocumentA
 func (h *AuditHandler) activityEntry(ctx context.Context, caller httpx.Caller, a protocol.DocumentActivity) audit.Entry {
 	e := audit.Entry{Action: a.Action, Object: a.Hash, Title: a.Name}
 	if a.Meeting != "" || a.Task != "" {
-		e = h.FileEntry(ctx, a.Action, caller.ID(), audittrail.File{Meeting: a.Meeting, Item: a.Item, Task: a.Task, Hash: a.Hash})
+		e = h.FileEntry(ctx, a.Action, caller.ID(), audittrail.File{
+			Meeting: a.Meeting,
+			Item:    a.Item,
+			Task:    a.Task,
+			Hash:    a.Hash,
+		})
 	}
 	e.ReportID = a.ID
 	if year := a.At.UTC().Year(); year >= 1970 && year <= 9999 { // JSON cannot hold other years
@@ -223,6 +250,10 @@ func (h *AuditHandler) activityEntry(ctx context.Context, caller httpx.Caller, a
 func isValidActivity(a protocol.DocumentActivity) bool {
 	const hashBytes, maxNameBytes = 32, 1000
 	hash, err := hex.DecodeString(a.Hash)
-	return (a.Action == protocol.AuditOpened || a.Action == protocol.AuditPrinted) && text.ValidID(a.ID) && err == nil && len(hash) == hashBytes &&
-		max(len(a.Meeting), len(a.Item), len(a.Task)) <= 2*text.MaxID && len(a.Name) <= maxNameBytes
+	return (a.Action == protocol.AuditOpened || a.Action == protocol.AuditPrinted) &&
+		text.ValidID(a.ID) &&
+		err == nil &&
+		len(hash) == hashBytes &&
+		max(len(a.Meeting), len(a.Item), len(a.Task)) <= 2*text.MaxID &&
+		len(a.Name) <= maxNameBytes
 }

@@ -33,7 +33,11 @@ func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error
 	room := h.Official.Registry.Roster().State()
 	me := r.Caller.Person.ID
 	describe := func(c roster.Certificate) protocol.Binding {
-		return protocol.Binding{Certificate: c, HolderName: room.People[c.Person].Name + room.Org.Units[c.Unit].Name, ByName: room.People[c.By].Name}
+		return protocol.Binding{
+			Certificate: c,
+			HolderName:  room.People[c.Person].Name + room.Org.Units[c.Unit].Name,
+			ByName:      room.People[c.By].Name,
+		}
 	}
 	var proposed, stored []protocol.Binding
 	for _, c := range room.Certificates {

@@ -44,7 +44,13 @@ func (h *PeopleHandler) listPersonDevices(r httpx.Request) (out protocol.Devices
 }
 
 func toSignedInDevice(session account.Session, caller httpx.Caller) protocol.SignedInDevice {
-	return protocol.SignedInDevice{ID: session.ID, Device: session.Device, Since: session.StartedAt, Current: session.ID == caller.Session.ID, Wipe: session.PendingWipe}
+	return protocol.SignedInDevice{
+		ID:      session.ID,
+		Device:  session.Device,
+		Since:   session.StartedAt,
+		Current: session.ID == caller.Session.ID,
+		Wipe:    session.PendingWipe,
+	}
 }
 
 // personFromURLPath returns the person named in the path.
@@ -73,7 +79,13 @@ func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
 	if err != nil || session.PendingWipe == protocol.WipeModeAll {
 		return err
 	}
-	record := protocol.SignInRecord{What: protocol.DeviceLost, Person: string(p.ID), Name: p.Name, Device: session.Device, By: r.Caller.Person.Name}
+	record := protocol.SignInRecord{
+		What:   protocol.DeviceLost,
+		Person: string(p.ID),
+		Name:   p.Name,
+		Device: session.Device,
+		By:     r.Caller.Person.Name,
+	}
 	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 
@@ -82,7 +94,12 @@ func (h *PeopleHandler) logWipeConfirmation(r httpx.Request, lost account.Sessio
 	if lost.PendingWipe != protocol.WipeModeAll {
 		return nil
 	}
-	record := protocol.SignInRecord{What: protocol.DeviceWiped, Person: string(lost.Person), Device: lost.Device, Unencrypted: httpx.IsPlainHTTP(r.Request)}
+	record := protocol.SignInRecord{
+		What:        protocol.DeviceWiped,
+		Person:      string(lost.Person),
+		Device:      lost.Device,
+		Unencrypted: httpx.IsPlainHTTP(r.Request),
+	}
 	record.Name = h.Registry.Roster().State().People[lost.Person].Name
 	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
@@ -110,8 +127,15 @@ func (h *PeopleHandler) listAllDevices(r httpx.Request) (out protocol.AllDevices
 			}
 			record := records[session.ID]
 			out.Devices = append(out.Devices, protocol.DeviceState{
-				SignedInDevice: toSignedInDevice(session, r.Caller), Person: string(id), Online: online[session.ID], HomeRoom: homeRooms[id],
-				Seen: record.LastSeen, Program: record.ProgramVersion, System: record.OperatingSystem, Browser: record.IsBrowser, DeviceReport: record.Report,
+				SignedInDevice: toSignedInDevice(session, r.Caller),
+				Person:         string(id),
+				Online:         online[session.ID],
+				HomeRoom:       homeRooms[id],
+				Seen:           record.LastSeen,
+				Program:        record.ProgramVersion,
+				System:         record.OperatingSystem,
+				Browser:        record.IsBrowser,
+				DeviceReport:   record.Report,
 			})
 		}
 	}
@@ -154,7 +178,13 @@ func (h *PeopleHandler) signOutDevice(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	record := protocol.SignInRecord{What: protocol.SignedOut, Person: string(p.ID), Name: p.Name, Device: session.Device, By: r.Caller.Person.Name}
+	record := protocol.SignInRecord{
+		What:   protocol.SignedOut,
+		Person: string(p.ID),
+		Name:   p.Name,
+		Device: session.Device,
+		By:     r.Caller.Person.Name,
+	}
 	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 

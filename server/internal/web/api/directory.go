@@ -37,8 +37,14 @@ type Directory interface {
 func (h *PeopleHandler) registerDirectory(r *httpx.Router) {
 	httpx.Handle(r, protocol.SearchDirectory, h.searchDirectory,
 		httpx.Route{Summary: "Search the people of other rooms", Role: roster.Administrator})
-	httpx.Handle(r, protocol.RequestPerson, h.requestPerson, httpx.Route{Summary: "Ask a person of another room to join", Role: roster.Administrator})
-	httpx.Handle(r, protocol.WithdrawPersonRequest, h.withdrawPersonRequest, httpx.Route{Summary: "Withdraw that request", Role: roster.Administrator})
+	httpx.Handle(r, protocol.RequestPerson, h.requestPerson, httpx.Route{
+		Summary: "Ask a person of another room to join",
+		Role:    roster.Administrator,
+	})
+	httpx.Handle(r, protocol.WithdrawPersonRequest, h.withdrawPersonRequest, httpx.Route{
+		Summary: "Withdraw that request",
+		Role:    roster.Administrator,
+	})
 	httpx.Handle(r, protocol.AcceptRoomRequest, h.answerRoomRequest, httpx.Route{Summary: "Agree to be added to another room"})
 	httpx.Handle(r, protocol.DeclineRoomRequest, h.answerRoomRequest, httpx.Route{Summary: "Decline to be added to another room"})
 }
@@ -74,7 +80,14 @@ func (h *PeopleHandler) requestPerson(r httpx.Request, body roster.Person) error
 		return nil
 	}
 	// The name stands in for the home room's, so that a full roster or an invalid role is refused now.
-	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id), Order: body.Order, Admin: body.Admin, Roles: body.Roles}
+	p := roster.Person{
+		ID:    id,
+		Kind:  roster.KindPerson,
+		Name:  string(id),
+		Order: body.Order,
+		Admin: body.Admin,
+		Roles: body.Roles,
+	}
 	_, err := roster.Decide(room, h.rosterActor(r.Caller), roster.SetPerson{Person: p, Returning: true, FromOtherRoom: true})
 	if err != nil {
 		return err

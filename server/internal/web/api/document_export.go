@@ -147,7 +147,11 @@ func exportFileName(name, change string) string {
 
 // strokesForExport returns the pen strokes to export and the names of their authors. layer is "private" for the
 // caller's private annotations, or "shared". The caller must have been authorised to read the file.
-func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Caller, meetingID, item, hash, layer string) ([]annotate.Stroke, error) {
+func (h *DocumentHandler) strokesForExport(
+	ctx context.Context,
+	caller httpx.Caller,
+	meetingID, item, hash, layer string,
+) ([]annotate.Stroke, error) {
 	annotations, ok, err := h.Registry.SharedAnnotations(ctx, caller.ID(), meetingID, item, hash)
 	if err != nil {
 		return nil, err
@@ -177,7 +181,12 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 		if !shared {
 			strokes = privateNotes.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: documentID}).StrokesOnPage(0)
 		}
-		placed, err := h.mapStrokesToVersion(ctx, strokes, annotations.HashesByVersion[documentID], annotations.VersionByDocument[documentID])
+		placed, err := h.mapStrokesToVersion(
+			ctx,
+			strokes,
+			annotations.HashesByVersion[documentID],
+			annotations.VersionByDocument[documentID],
+		)
 		if err != nil {
 			return nil, err
 		}
@@ -193,7 +202,13 @@ func (h *DocumentHandler) strokesForExport(ctx context.Context, caller httpx.Cal
 	if len(out) == 0 {
 		return nil, nil
 	}
-	return append(out[:min(len(out), annotate.MaxStrokes-1)], newMarginNote(annotate.CopyLabelID, 1, 12, 200, "Bản sao có ghi chú, không thay bản gốc")), nil
+	return append(out[:min(len(out), annotate.MaxStrokes-1)], newMarginNote(
+		annotate.CopyLabelID,
+		1,
+		12,
+		200,
+		"Bản sao có ghi chú, không thay bản gốc",
+	)), nil
 }
 
 // speakingNoteIcon returns the icon on the first page that holds a speaking note, or nothing if text is empty.
@@ -203,7 +218,13 @@ func speakingNoteIcon(text, author string, now time.Time) []annotate.Stroke {
 	}
 	s := ink.Stroke{ID: annotate.SpeakingNoteID, Page: 1, Version: 1, Tool: ink.Note, Text: text, At: now.UnixMilli()}
 	s.Ink, _ = ink.Box{MinX: 12, MinY: 36, MaxX: 36, MaxY: 60}.Pack() // the box is valid
-	return []annotate.Stroke{{Stroke: s, AuthorName: author, Subject: "Ý kiến tôi dự định phát biểu", StaysOnPage: true, IsIcon: true}}
+	return []annotate.Stroke{{
+		Stroke:      s,
+		AuthorName:  author,
+		Subject:     "Ý kiến tôi dự định phát biểu",
+		StaysOnPage: true,
+		IsIcon:      true,
+	}}
 }
 
 // newMarginNote returns a server-generated note at the top of the first page. x and width are in points.
@@ -216,7 +237,12 @@ func newMarginNote(id string, version int, x, width float64, text string) annota
 // mapStrokesToVersion converts the positions of pen strokes to the document version that is exported. Strokes drawn on
 // earlier versions get a label. Strokes that cannot be placed reliably are listed in a margin note. Strokes drawn on
 // later versions are omitted.
-func (h *DocumentHandler) mapStrokesToVersion(ctx context.Context, strokes []ink.Stroke, files map[int]string, version int) (out []annotate.Stroke, err error) {
+func (h *DocumentHandler) mapStrokesToVersion(
+	ctx context.Context,
+	strokes []ink.Stroke,
+	files map[int]string,
+	version int,
+) (out []annotate.Stroke, err error) {
 	mapsByVersion := map[int]reanchor.Map{}
 	unplacedPages := map[int][]int{}
 	for _, s := range strokes {

@@ -106,8 +106,14 @@ func (h *DocumentHandler) authorizeFile(r httpx.Request, hash string, form confi
 		return f, err
 	}
 	f.name, f.title = found.Name, found.Title
-	f.request = confidential.Request{Meeting: r.PathValue("meeting"), Item: meeting.ItemID(r.PathValue("item")), Hash: f.hash, Form: form,
-		HasRules: found.HasRules, LacksHandlingParam: form != confidential.FormExact && r.Query(protocol.HandlingParam) != "1"}
+	f.request = confidential.Request{
+		Meeting:            r.PathValue("meeting"),
+		Item:               meeting.ItemID(r.PathValue("item")),
+		Hash:               f.hash,
+		Form:               form,
+		HasRules:           found.HasRules,
+		LacksHandlingParam: form != confidential.FormExact && r.Query(protocol.HandlingParam) != "1",
+	}
 	if f.rules, err = h.Confidential.Check(f.request); err == nil && f.rules.IsConfidential() {
 		err = h.Confidential.RecordDelivery(r.Context(), f.request, r.Caller.Person, r.Caller.Session.Device)
 	}
@@ -212,8 +218,13 @@ func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.Docum
 	if err != nil {
 		return out, err
 	}
-	out = protocol.DocumentInfo{Hash: file.hash, Pages: record.Info.PageCount(), Sizes: make([][2]float64, 0, record.Info.PageCount()), NoCopy: record.Info.NoCopy,
-		Signatures: toProtocolSignatures(signatures)}
+	out = protocol.DocumentInfo{
+		Hash:       file.hash,
+		Pages:      record.Info.PageCount(),
+		Sizes:      make([][2]float64, 0, record.Info.PageCount()),
+		NoCopy:     record.Info.NoCopy,
+		Signatures: toProtocolSignatures(signatures),
+	}
 	for _, size := range record.Info.PageSizes {
 		out.Sizes = append(out.Sizes, [2]float64{roundToHundredthOfPoint(size.W), roundToHundredthOfPoint(size.H)})
 	}
@@ -235,9 +246,20 @@ func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.Docum
 func toProtocolSignatures(all []document.Signature) []protocol.Signature {
 	var out []protocol.Signature
 	for _, s := range all {
-		out = append(out, protocol.Signature{State: string(s.State), Name: s.SignerName, Unit: s.SignerUnit, Issuer: s.Issuer,
-			At: s.SignedAt, Timestamp: toProtocolTimestamp(s), Trusted: s.Trusted, Expired: s.IsExpired(), RevokedAt: s.RevokedAt,
-			RevocationListDate: s.ListDate, HiddenOnPage: s.HiddenOnPage, HasSignedVersion: s.State == document.SignatureChanged && s.SignedBytes > 0})
+		out = append(out, protocol.Signature{
+			State:              string(s.State),
+			Name:               s.SignerName,
+			Unit:               s.SignerUnit,
+			Issuer:             s.Issuer,
+			At:                 s.SignedAt,
+			Timestamp:          toProtocolTimestamp(s),
+			Trusted:            s.Trusted,
+			Expired:            s.IsExpired(),
+			RevokedAt:          s.RevokedAt,
+			RevocationListDate: s.ListDate,
+			HiddenOnPage:       s.HiddenOnPage,
+			HasSignedVersion:   s.State == document.SignatureChanged && s.SignedBytes > 0,
+		})
 	}
 	return out
 }
@@ -299,7 +321,10 @@ func (h *DocumentHandler) servePageTile(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
-	tile := confidential.Tile{PageSize: image.Pt(document.PixelSize(record.Info.PageSizes[page-1], width)), Origin: image.Pt(x, y).Mul(document.TileSize)}
+	tile := confidential.Tile{
+		PageSize: image.Pt(document.PixelSize(record.Info.PageSizes[page-1], width)),
+		Origin:   image.Pt(x, y).Mul(document.TileSize),
+	}
 	img, err = h.Confidential.MarkImage(r.Context(), img.Image, tile, r.Caller.Person.Name, file.request)
 	return sendImage(r, img, err)
 }
@@ -328,7 +353,12 @@ func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recogn
 	if err != nil {
 		return out, err
 	}
-	out = protocol.Recognition{Pending: p.PendingPages, Recognized: p.RecognizedCount, Unreadable: p.UnreadablePages, Running: p.IsRunning}
+	out = protocol.Recognition{
+		Pending:    p.PendingPages,
+		Recognized: p.RecognizedCount,
+		Unreadable: p.UnreadablePages,
+		Running:    p.IsRunning,
+	}
 	if p.RecognizedCount+len(p.UnreadablePages) > 0 {
 		stamp, _ := h.Confidential.FindStamp(r.Context(), file.hash)
 		out.SecrecyStamp = string(stamp)

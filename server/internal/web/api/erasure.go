@@ -23,7 +23,9 @@ func (h *ErasureHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.ListErasures, h.list, httpx.Route{Summary: "List erasures"})
 	httpx.Handle(r, protocol.RequestErasure, h.request, httpx.Route{Summary: "Erase a file, or ask for that"})
 	httpx.Handle(r, protocol.ApproveErasure, h.review(h.Service.Approve), httpx.Route{Summary: "Approve an erasure"})
-	httpx.Handle(r, protocol.AllowErasedUpload, h.review(h.Service.AllowUpload), httpx.Route{Summary: "Allow an erased file to be uploaded again"})
+	httpx.Handle(r, protocol.AllowErasedUpload, h.review(h.Service.AllowUpload), httpx.Route{
+		Summary: "Allow an erased file to be uploaded again",
+	})
 	httpx.Handle(r, protocol.WithdrawErasure, h.review(h.Service.Withdraw),
 		httpx.Route{Summary: "Withdraw a request to erase a file"})
 }
@@ -53,7 +55,11 @@ func (h *ErasureHandler) request(r httpx.Request, body protocol.EraseFileRequest
 }
 
 // review returns a handler that applies change to the file in the URL path, and responds with the list of erasures.
-func (h *ErasureHandler) review(change func(ctx context.Context, by roster.Person, hash string) error) func(httpx.Request) (protocol.Erasures, error) {
+func (h *ErasureHandler) review(change func(
+	ctx context.Context,
+	by roster.Person,
+	hash string,
+) error) func(httpx.Request) (protocol.Erasures, error) {
 	return func(r httpx.Request) (out protocol.Erasures, err error) {
 		if !blob.ValidHash(r.PathValue("hash")) {
 			return out, httpx.ErrNotFound

@@ -102,9 +102,19 @@ var errTooManyExports = httpx.NewError(http.StatusTooManyRequests, protocol.Code
 func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportRequest, ticket *admission.Ticket) *export.Job {
 	d := h.Documents
 	extender := h.Official.newExtender(ticket)
-	return &export.Job{ExportRequest: request, Person: caller.Person, Now: d.Now().In(workday.VietnamTimeZone).Truncate(time.Second), Program: h.ProgramVersion,
-		Registry: d.Registry, Documents: d.Documents, Confidential: d.Confidential, Device: caller.Session.Device, Notebooks: d.Notes, Ballots: h.Ballots, Worker: d.Annotator,
-		Approvals: h.Approvals,
+	return &export.Job{
+		ExportRequest: request,
+		Person:        caller.Person,
+		Now:           d.Now().In(workday.VietnamTimeZone).Truncate(time.Second),
+		Program:       h.ProgramVersion,
+		Registry:      d.Registry,
+		Documents:     d.Documents,
+		Confidential:  d.Confidential,
+		Device:        caller.Session.Device,
+		Notebooks:     d.Notes,
+		Ballots:       h.Ballots,
+		Worker:        d.Annotator,
+		Approvals:     h.Approvals,
 		Record: func(ctx context.Context) (generator.MeetingData, error) {
 			events, err := d.Registry.Events(ctx, request.Meeting)
 			return h.Official.toMeetingData(record.Build(events)), err
@@ -193,7 +203,14 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 		s.Code = end.Code
 		s.SHA256 = end.SHA256
 	})
-	out := &exportResponse{handler: h, job: job, name: job.status.Name, response: r.Writer, controller: http.NewResponseController(r.Writer), sum: sha256.New()}
+	out := &exportResponse{
+		handler:    h,
+		job:        job,
+		name:       job.status.Name,
+		response:   r.Writer,
+		controller: http.NewResponseController(r.Writer),
+		sum:        sha256.New(),
+	}
 	_ = out.controller.SetReadDeadline(time.Time{})
 	_ = out.controller.SetWriteDeadline(time.Time{})
 	err = h.writeExport(r, out)
@@ -271,9 +288,21 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 func (h *ExportHandler) recordExport(ctx context.Context, job *export.Job, fileName string) {
 	log := h.Auth.AuditLog
 	// After an error, the log tries again and reports it.
-	_ = log.Record(ctx, audit.Entry{Action: protocol.AuditExported, Object: string(job.Kind), Title: fileName, Meeting: job.Meeting, Detail: job.Registry.MeetingTitle(ctx, job.Meeting)})
+	_ = log.Record(ctx, audit.Entry{
+		Action:  protocol.AuditExported,
+		Object:  string(job.Kind),
+		Title:   fileName,
+		Meeting: job.Meeting,
+		Detail:  job.Registry.MeetingTitle(ctx, job.Meeting),
+	})
 	job.OnFile = func(hash, name string) {
-		log.Enqueue(ctx, audit.Entry{Action: protocol.AuditIncluded, Object: hash, Title: name, Meeting: job.Meeting, Detail: fileName})
+		log.Enqueue(ctx, audit.Entry{
+			Action:  protocol.AuditIncluded,
+			Object:  hash,
+			Title:   name,
+			Meeting: job.Meeting,
+			Detail:  fileName,
+		})
 	}
 }
 

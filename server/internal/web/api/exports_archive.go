@@ -24,10 +24,17 @@ func (h *ExportHandler) recordArchive(ctx context.Context, caller httpx.Caller, 
 	}
 	// Another person may have confirmed the documents of items that the caller does not see.
 	earlier, _ := h.confirmedDocuments(ctx, request.Meeting)
-	all := slices.Concat(request.Documents, slices.DeleteFunc(earlier, func(d protocol.DossierDocument) bool { return indexOfHash(request.Documents, d.Hash) >= 0 }))
+	all := slices.Concat(request.Documents, slices.DeleteFunc(earlier, func(d protocol.DossierDocument) bool {
+		return indexOfHash(request.Documents, d.Hash) >= 0
+	}))
 	confirmed, _ := json.Marshal(all[:min(len(all), protocol.MaxDossierDocuments)]) // it has only strings
-	record := kvstore.File{Name: archiveKeyPrefix + request.Meeting, Title: request.Dossier.Number, By: caller.ID(),
-		At: h.Official.Registry.Now(), Data: confirmed}
+	record := kvstore.File{
+		Name:  archiveKeyPrefix + request.Meeting,
+		Title: request.Dossier.Number,
+		By:    caller.ID(),
+		At:    h.Official.Registry.Now(),
+		Data:  confirmed,
+	}
 	if err := h.Official.KV.Put(context.WithoutCancel(ctx), record); err != nil { // the caller has the file in any case
 		h.Auth.Log.Error("cannot record an archive package", "meeting", request.Meeting, "err", err)
 	}

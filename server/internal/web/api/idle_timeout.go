@@ -55,7 +55,13 @@ func (r *idleTimeoutReader) interrupt() {
 // serveLongContent sends content, or the requested range, for as long as the client keeps reading.
 func serveLongContent(r httpx.Request, content io.ReadSeeker) {
 	httpx.AllowSlowDownload(r.Writer, r.Request)
-	http.ServeContent(&idleTimeoutWriter{ResponseWriter: r.Writer, controller: http.NewResponseController(r.Writer)}, r.Request, "", time.Time{}, content)
+	http.ServeContent(
+		&idleTimeoutWriter{ResponseWriter: r.Writer, controller: http.NewResponseController(r.Writer)},
+		r.Request,
+		"",
+		time.Time{},
+		content,
+	)
 }
 
 // idleTimeoutWriter writes a long response, renewing the deadline for each write.

@@ -16,7 +16,10 @@ type deadlineRecorder struct {
 	readDeadline time.Time
 }
 
-func (d *deadlineRecorder) SetReadDeadline(at time.Time) error { d.readDeadline = at; return nil }
+func (d *deadlineRecorder) SetReadDeadline(at time.Time) error {
+	d.readDeadline = at
+	return nil
+}
 
 func (d *deadlineRecorder) SetWriteDeadline(at time.Time) error { return nil }
 

@@ -57,34 +57,71 @@ func (h *IntegrationHandler) Register(r *httpx.Router) {
 	r.AuthenticateKey = h.authenticateAndLog
 	h.registerIntegrationAdmin(r)
 	httpx.Handle(r, listMeetings, serveQuery(h.Service.ListMeetings), httpx.Route{
-		Summary: "List meetings", ID: "listMeetings", Scope: protocol.ScopeMeetingsRead, Params: integration.MeetingQuery{}})
+		Summary: "List meetings",
+		ID:      "listMeetings",
+		Scope:   protocol.ScopeMeetingsRead,
+		Params:  integration.MeetingQuery{},
+	})
 	httpx.Handle(r, getMeeting, serveMeetingPart(h.Service.Meeting), httpx.Route{
-		Summary: "Get a meeting with its agenda", ID: "getMeeting", Scope: protocol.ScopeMeetingsRead})
+		Summary: "Get a meeting with its agenda",
+		ID:      "getMeeting",
+		Scope:   protocol.ScopeMeetingsRead,
+	})
 	httpx.Handle(r, createMeeting, h.createMeeting, httpx.Route{
-		Summary: "Create a meeting", ID: "createMeeting", Scope: protocol.ScopeMeetingsWrite,
-		Params: createMeetingHeaders{}, Status: http.StatusCreated,
+		Summary: "Create a meeting",
+		ID:      "createMeeting",
+		Scope:   protocol.ScopeMeetingsWrite,
+		Params:  createMeetingHeaders{},
+		Status:  http.StatusCreated,
 		Description: "The meeting is a draft until one of its secretaries publishes it in the app. Repeat a request until it gets " +
-			"an answer: one Idempotency-Key creates one meeting. Unknown fields are refused."})
+			"an answer: one Idempotency-Key creates one meeting. Unknown fields are refused.",
+	})
 	httpx.Handle(r, listDocuments, serveMeetingPart(h.Service.Documents), httpx.Route{
-		Summary: "List a meeting's documents", ID: "listDocuments", Scope: protocol.ScopeDocumentsRead})
+		Summary: "List a meeting's documents",
+		ID:      "listDocuments",
+		Scope:   protocol.ScopeDocumentsRead,
+	})
 	httpx.Handle(r, downloadFile, h.serveFile, httpx.Route{
-		Summary: "Download a document", ID: "downloadFile", Scope: protocol.ScopeDocumentsRead, Produces: "pdf",
-		Description: "Serves the files that the document list names. Supports Range requests."})
+		Summary:     "Download a document",
+		ID:          "downloadFile",
+		Scope:       protocol.ScopeDocumentsRead,
+		Produces:    "pdf",
+		Description: "Serves the files that the document list names. Supports Range requests.",
+	})
 	httpx.Handle(r, putDocument, h.putDocument, httpx.Route{
-		Summary: "Upload a document", ID: "uploadDocument", Scope: protocol.ScopeDocumentsWrite,
-		Params: integration.UploadQuery{}, Consumes: "binary", Status: http.StatusCreated,
+		Summary:  "Upload a document",
+		ID:       "uploadDocument",
+		Scope:    protocol.ScopeDocumentsWrite,
+		Params:   integration.UploadQuery{},
+		Consumes: "binary",
+		Status:   http.StatusCreated,
 		Description: "The body is the file. Office files and images are converted to PDF. The caller chooses the document's ID: " +
 			"1 to 64 letters, digits, _ or -. A different file for an existing ID becomes a new version. " +
-			"The account's owner must be a secretary of the meeting."})
+			"The account's owner must be a secretary of the meeting.",
+	})
 	httpx.Handle(r, listDecisions, serveMeetingPart(h.Service.Decisions), httpx.Route{
-		Summary: "List a meeting's conclusions and vote results", ID: "listDecisions", Scope: protocol.ScopeDecisionsRead})
+		Summary: "List a meeting's conclusions and vote results",
+		ID:      "listDecisions",
+		Scope:   protocol.ScopeDecisionsRead,
+	})
 	httpx.Handle(r, listTasks, serveQuery(h.Service.ListTasks), httpx.Route{
-		Summary: "List the tasks assigned at meetings", ID: "listTasks", Scope: protocol.ScopeTasksRead,
-		Params: integration.TaskQuery{}, Description: "Ordered by ID. Subtasks and progress reports are left out."})
+		Summary:     "List the tasks assigned at meetings",
+		ID:          "listTasks",
+		Scope:       protocol.ScopeTasksRead,
+		Params:      integration.TaskQuery{},
+		Description: "Ordered by ID. Subtasks and progress reports are left out.",
+	})
 	httpx.Handle(r, listPeople, serveQuery(h.Service.ListPeople), httpx.Route{
-		Summary: "List people", ID: "listPeople", Scope: protocol.ScopeMeetingsRead, Params: integration.PageQuery{}})
+		Summary: "List people",
+		ID:      "listPeople",
+		Scope:   protocol.ScopeMeetingsRead,
+		Params:  integration.PageQuery{},
+	})
 	httpx.Handle(r, listUnits, serveQuery(h.Service.Units), httpx.Route{
-		Summary: "List units and standing bodies", ID: "listUnits", Scope: protocol.ScopeMeetingsRead})
+		Summary: "List units and standing bodies",
+		ID:      "listUnits",
+		Scope:   protocol.ScopeMeetingsRead,
+	})
 }
 
 // authenticateAndLog authenticates a request by its API key, and logs it. A request that cannot be logged is not served.
@@ -92,7 +129,12 @@ func (h *IntegrationHandler) authenticateAndLog(r httpx.Request, scope protocol.
 	caller, refusal := h.authenticate(r, scope)
 	request := r.Method + " " + r.URL.EscapedPath()
 	request = request[:min(len(request), maxLoggedRequest)]
-	record := protocol.SignInRecord{What: protocol.APIReadRequested, Name: caller.Name, Device: protocol.Device{ID: caller.KeyID, Name: request}, Unencrypted: httpx.IsPlainHTTP(r.Request)}
+	record := protocol.SignInRecord{
+		What:        protocol.APIReadRequested,
+		Name:        caller.Name,
+		Device:      protocol.Device{ID: caller.KeyID, Name: request},
+		Unencrypted: httpx.IsPlainHTTP(r.Request),
+	}
 	if caller.AccountID != "" {
 		record.Person = protocol.ServiceAccountLogPrefix + caller.AccountID
 	}
@@ -220,7 +262,11 @@ func (h *IntegrationHandler) createMeeting(r httpx.Request) error {
 }
 
 func (h *IntegrationHandler) putDocument(r httpx.Request) error {
-	ref := integration.DocumentRef{Meeting: r.PathValue("meeting"), Item: meeting.ItemID(r.PathValue("item")), Document: meeting.DocumentID(r.PathValue("document"))}
+	ref := integration.DocumentRef{
+		Meeting:  r.PathValue("meeting"),
+		Item:     meeting.ItemID(r.PathValue("item")),
+		Document: meeting.DocumentID(r.PathValue("document")),
+	}
 	q, err := integration.ParseQuery[integration.UploadQuery](r.URL.RawQuery)
 	if err == nil {
 		err = h.Service.CheckUpload(r.Context(), r.Key, ref)
@@ -250,8 +296,12 @@ func (h *IntegrationHandler) putDocument(r httpx.Request) error {
 	q.Name = d.Name
 	stored, created, err := h.Service.PutDocument(ctx, r.Key, ref, q, d.Hash)
 	if err == nil {
-		r.WriteJSON(statusForCreation(created), integration.UploadResult{Document: stored, MissingGlyphs: d.Info.MissingGlyphs,
-			MissingTextCount: d.Info.MissingTextCount, Omissions: d.Info.Omissions})
+		r.WriteJSON(statusForCreation(created), integration.UploadResult{
+			Document:         stored,
+			MissingGlyphs:    d.Info.MissingGlyphs,
+			MissingTextCount: d.Info.MissingTextCount,
+			Omissions:        d.Info.Omissions,
+		})
 	}
 	return err
 }

@@ -55,7 +55,11 @@ func (h *OfficialHandler) loadInvitationWithDeliveries(r httpx.Request) (inv inv
 }
 
 // loadEditedInvitation is like loadInvitationHistory, and adds the passages that were edited by hand.
-func (h *OfficialHandler) loadEditedInvitation(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
+func (h *OfficialHandler) loadEditedInvitation(
+	ctx context.Context,
+	id string,
+	state meeting.State,
+) (inv invitationWithDeliveries, err error) {
 	if inv, err = h.loadInvitationHistory(ctx, id, state); err != nil {
 		return inv, err
 	}
@@ -66,7 +70,11 @@ func (h *OfficialHandler) loadEditedInvitation(ctx context.Context, id string, s
 
 // loadInvitationHistory loads the emails and copies of a meeting's invitation, and derives its current revision. It
 // checks no permissions.
-func (h *OfficialHandler) loadInvitationHistory(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
+func (h *OfficialHandler) loadInvitationHistory(
+	ctx context.Context,
+	id string,
+	state meeting.State,
+) (inv invitationWithDeliveries, err error) {
 	inv.Invitation = invite.Invitation{Data: h.invitationData(state), State: state, Meeting: id, At: h.Now()}
 	if inv.emails, err = h.Mail.Deliveries(ctx, id); err != nil {
 		return inv, err
@@ -98,7 +106,12 @@ func (h *OfficialHandler) saveInvitationCopy(r httpx.Request, inv *invitationWit
 	if err != nil {
 		return err
 	}
-	return h.KV.Put(r.Context(), kvstore.File{Name: invitationCopiesKeyPrefix + inv.Meeting, By: r.Caller.ID(), At: inv.At, Data: data})
+	return h.KV.Put(r.Context(), kvstore.File{
+		Name: invitationCopiesKeyPrefix + inv.Meeting,
+		By:   r.Caller.ID(),
+		At:   inv.At,
+		Data: data,
+	})
 }
 
 // recordInvitationCopy records that a secretary took the invitation to pass it on outside the system.
@@ -151,8 +164,13 @@ func (h *OfficialHandler) invitationStatus(r httpx.Request) (out protocol.Invita
 }
 
 func (h *OfficialHandler) toProtocolInvitations(inv invitationWithDeliveries) protocol.Invitations {
-	out := protocol.Invitations{Mail: h.Mail.Enabled(), Withdrawn: inv.Previous.Cancelled, Text: inv.TextForSMSOrChat(), People: []protocol.Invitee{},
-		Copies: inv.DescribeCopiesForAll(inv.copies)}
+	out := protocol.Invitations{
+		Mail:      h.Mail.Enabled(),
+		Withdrawn: inv.Previous.Cancelled,
+		Text:      inv.TextForSMSOrChat(),
+		People:    []protocol.Invitee{},
+		Copies:    inv.DescribeCopiesForAll(inv.copies),
+	}
 	for _, p := range inv.people {
 		if p.NeedsEmail(inv.Revision) {
 			out.Due++
@@ -206,13 +224,23 @@ func (h *OfficialHandler) sendInvitations(r httpx.Request, body protocol.SendInv
 
 func (inv invitationWithDeliveries) hasCurrentEmailWaiting(id roster.PersonID) bool {
 	return slices.ContainsFunc(inv.people, func(p invite.Status) bool {
-		return p.Person == id && p.OnGuestList && p.LastDelivery.State == mailqueue.Waiting && p.LastDelivery.Address == p.Address &&
-			p.LastRevision.Cancelled == inv.Revision.Cancelled && len(inv.Revision.ChangesSince(p.LastRevision)) == 0 && !p.NeedsEmail(inv.Revision)
+		return p.Person == id &&
+			p.OnGuestList &&
+			p.LastDelivery.State == mailqueue.Waiting &&
+			p.LastDelivery.Address == p.Address &&
+			p.LastRevision.Cancelled == inv.Revision.Cancelled &&
+			len(inv.Revision.ChangesSince(p.LastRevision)) == 0 &&
+			!p.NeedsEmail(inv.Revision)
 	})
 }
 
 // queueInvitations queues one mailing for the recipients among selected. The caller must hold the slot of admission.Invitation.
-func (h *OfficialHandler) queueInvitations(r httpx.Request, inv invitationWithDeliveries, mailingID string, selected []roster.PersonID) error {
+func (h *OfficialHandler) queueInvitations(
+	r httpx.Request,
+	inv invitationWithDeliveries,
+	mailingID string,
+	selected []roster.PersonID,
+) error {
 	recipients, err := inv.recipients(selected)
 	if err != nil || len(recipients) == 0 {
 		return err

@@ -66,7 +66,11 @@ func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts
 }
 
 func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error) {
-	out := protocol.Meetings{Meetings: h.Registry.Meetings(r.Caller.ID()), SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()), Epoch: h.Registry.Epoch().Name()}
+	out := protocol.Meetings{
+		Meetings:           h.Registry.Meetings(r.Caller.ID()),
+		SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()),
+		Epoch:              h.Registry.Epoch().Name(),
+	}
 	out.Bookings = h.Registry.Bookings(r.Caller.ID())
 	out.UnitInvitations = h.Registry.UnansweredUnitInvitations(r.Caller.ID())
 	out.Received = h.Registry.Received(r.Caller.ID())

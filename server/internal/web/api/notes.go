@@ -120,8 +120,13 @@ func (f *notedFiles) Access(ctx context.Context, item meeting.ItemID, hash strin
 
 func (f *notedFiles) currentAccess(ctx context.Context, file audittrail.File) notespdf.Access {
 	found, ok, err := f.Registry.FindFile(ctx, f.request.Caller.ID(), file.Meeting, file.Item, file.Hash)
-	rules, refusal := f.Confidential.Check(confidential.Request{Meeting: file.Meeting, Item: meeting.ItemID(file.Item), Hash: file.Hash,
-		Form: confidential.FormCopy, HasRules: found.HasRules})
+	rules, refusal := f.Confidential.Check(confidential.Request{
+		Meeting:  file.Meeting,
+		Item:     meeting.ItemID(file.Item),
+		Hash:     file.Hash,
+		Form:     confidential.FormCopy,
+		HasRules: found.HasRules,
+	})
 	switch {
 	case !ok || cmp.Or(err, refusal, f.Documents.CheckNotErased(file.Hash)) != nil:
 		return notespdf.Nothing
@@ -157,8 +162,12 @@ func (f *notedFiles) Content(ctx context.Context, p notesummary.Page) (notesumma
 	}
 	size := record.Info.PageSizes[p.Page-1]
 	words, err := f.Documents.Text(ctx, p.Hash, p.Page)
-	return notesummary.Content{Width: float64(size.W), Height: float64(size.H), Text: words.PageText(p.Page),
-		NoCopy: record.Info.NoCopy}, err
+	return notesummary.Content{
+		Width:  float64(size.W),
+		Height: float64(size.H),
+		Text:   words.PageText(p.Page),
+		NoCopy: record.Info.NoCopy,
+	}, err
 }
 
 func (f *notedFiles) Image(ctx context.Context, p notesummary.Page) (image.Image, error) {

@@ -52,7 +52,12 @@ func (h *OfficialHandler) loadOfficial(r httpx.Request) (officialRequest, error)
 	return h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), ref)
 }
 
-func (h *OfficialHandler) findOfficial(ctx context.Context, caller httpx.Caller, meetingID string, ref meeting.OfficialRef) (officialRequest, error) {
+func (h *OfficialHandler) findOfficial(
+	ctx context.Context,
+	caller httpx.Caller,
+	meetingID string,
+	ref meeting.OfficialRef,
+) (officialRequest, error) {
 	state, err := h.Registry.UnfilteredState(ctx, meetingID)
 	if err != nil {
 		return officialRequest{}, err
@@ -77,13 +82,22 @@ func (h *OfficialHandler) serveOfficialStatus(r httpx.Request) (out protocol.Off
 	}
 	now := h.Registry.Now()
 	latest := o.document.Latest()
-	out = protocol.OfficialStatus{Document: o.document, Step: o.state.NextOfficialStep(r.Caller.Person.ID, o.ref, now),
-		Remarks: o.state.OfficialRemarks(r.Caller.Person.ID, o.ref), Mail: o.viewer.IsSecretary && h.canMail(o)}
+	out = protocol.OfficialStatus{
+		Document: o.document,
+		Step:     o.state.NextOfficialStep(r.Caller.Person.ID, o.ref, now),
+		Remarks:  o.state.OfficialRemarks(r.Caller.Person.ID, o.ref),
+		Mail:     o.viewer.IsSecretary && h.canMail(o),
+	}
 	if !o.state.MaySeeMeeting(r.Caller.Person.ID) {
 		out.Document = o.document.ReadableBy(o.viewer)
 	}
 	if o.viewer.IsSecretary && latest.IsFrozen() {
-		out.Addressees, err = h.distribution().Addressees(r.Context(), o.meetingID, o.state, meeting.OfficialVersion{Ref: o.ref, Version: latest})
+		out.Addressees, err = h.distribution().Addressees(
+			r.Context(),
+			o.meetingID,
+			o.state,
+			meeting.OfficialVersion{Ref: o.ref, Version: latest},
+		)
 	} else if o.viewer.IsSecretary {
 		err = h.addDraftFacts(r, o, &out)
 	}
@@ -108,7 +122,11 @@ func (h *OfficialHandler) serveOfficialStatus(r httpx.Request) (out protocol.Off
 
 // officialStep returns the handler of a step whose request body is a T. If the caller has the role, the handler calls
 // do and responds with the document's status.
-func officialStep[T any](h *OfficialHandler, role meeting.Role, do func(httpx.Request, officialRequest, T) error) func(httpx.Request) (protocol.OfficialStatus, error) {
+func officialStep[T any](
+	h *OfficialHandler,
+	role meeting.Role,
+	do func(httpx.Request, officialRequest, T) error,
+) func(httpx.Request) (protocol.OfficialStatus, error) {
 	return func(r httpx.Request) (out protocol.OfficialStatus, err error) {
 		o, err := h.loadOfficial(r)
 		if err != nil {
@@ -155,8 +173,17 @@ func (h *OfficialHandler) submitOfficial(r httpx.Request, o officialRequest, bod
 		return httpx.NewError(http.StatusConflict, protocol.CodeUnreviewedEdits, "text")
 	}
 	latest := o.document.Latest()
-	cmd := meeting.SubmitOfficial{OfficialRef: o.ref, Version: body.Version, File: latest.File, Anchors: latest.Anchors,
-		TextDigest: text.digest, Issuing: *text.data.Issuing, Source: text.source, Signers: text.signers(), Until: body.CommentsUntil}
+	cmd := meeting.SubmitOfficial{
+		OfficialRef: o.ref,
+		Version:     body.Version,
+		File:        latest.File,
+		Anchors:     latest.Anchors,
+		TextDigest:  text.digest,
+		Issuing:     *text.data.Issuing,
+		Source:      text.source,
+		Signers:     text.signers(),
+		Until:       body.CommentsUntil,
+	}
 	if text.digest != latest.TextDigest || latest.State == official.Draft { // after a return, a template or statistics may have changed
 		// Stored files are never deleted, so do not store one for a command that will be refused.
 		trial := cmd
@@ -178,8 +205,13 @@ func (h *OfficialHandler) approveOfficial(r httpx.Request, o officialRequest, bo
 	defer h.editMu.Unlock()
 	return h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
 		text, err := h.buildOfficialText(r, o)
-		return meeting.ApproveOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, TextDigest: text.digest,
-			Concluded: text.concludedItems()}, err
+		return meeting.ApproveOfficial{
+			OfficialRef: o.ref,
+			Version:     body.Version,
+			Hash:        body.Hash,
+			TextDigest:  text.digest,
+			Concluded:   text.concludedItems(),
+		}, err
 	})
 }
 
@@ -212,7 +244,11 @@ func (h *OfficialHandler) attachOfficialScan(r httpx.Request, o officialRequest,
 	if err != nil {
 		return err
 	}
-	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID, meeting.AttachOfficialScan{OfficialRef: o.ref, Version: body.Version, File: file})
+	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID, meeting.AttachOfficialScan{
+		OfficialRef: o.ref,
+		Version:     body.Version,
+		File:        file,
+	})
 }
 
 // appendSignedRevision appends a signed file to a version. The file must be in h.Documents, and the calling code must
@@ -243,7 +279,12 @@ func (h *OfficialHandler) canMail(o officialRequest) bool {
 // issueOfficial checks the text again, because notes, conclusions and settings can change after the approval.
 func (h *OfficialHandler) issueOfficial(r httpx.Request, o officialRequest, body protocol.IssueOfficial) error {
 	err := h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
-		cmd := meeting.IssueOfficial{OfficialRef: o.ref, Version: body.Version, Hash: body.Hash, Mail: h.canMail(o) && !body.NoMail}
+		cmd := meeting.IssueOfficial{
+			OfficialRef: o.ref,
+			Version:     body.Version,
+			Hash:        body.Hash,
+			Mail:        h.canMail(o) && !body.NoMail,
+		}
 		if body.AcceptOutdated {
 			return cmd, nil
 		}

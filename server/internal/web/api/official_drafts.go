@@ -249,7 +249,12 @@ func (h *OfficialHandler) listTemplates(r httpx.Request) (out protocol.OfficialT
 	out = protocol.OfficialTemplates{Templates: []protocol.OfficialTemplate{}}
 	people := h.Registry.Roster().State().People
 	for _, f := range templates {
-		out.Templates = append(out.Templates, protocol.OfficialTemplate{ReportKind: strings.TrimPrefix(f.Name, templateKeyPrefix), Name: f.Title, UploadedAt: f.At, UploaderName: people[roster.PersonID(f.By)].Name})
+		out.Templates = append(out.Templates, protocol.OfficialTemplate{
+			ReportKind:   strings.TrimPrefix(f.Name, templateKeyPrefix),
+			Name:         f.Title,
+			UploadedAt:   f.At,
+			UploaderName: people[roster.PersonID(f.By)].Name,
+		})
 	}
 	return out, nil
 }
@@ -356,7 +361,13 @@ func (h *OfficialHandler) loadMeetingData(r httpx.Request) (generator.MeetingDat
 // toMeetingData combines the record of a meeting with the room's settings.
 func (h *OfficialHandler) toMeetingData(m record.Meeting) generator.MeetingData {
 	room := h.Registry.Roster().State()
-	return generator.MeetingData{Room: room.Name, Office: room, Meeting: m, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
+	return generator.MeetingData{
+		Room:      room.Name,
+		Office:    room,
+		Meeting:   m,
+		Zone:      workday.VietnamTimeZone,
+		Translate: h.Translator.FormatVietnamese,
+	}
 }
 
 var invitationRef = meeting.OfficialRef{Type: official.Invitation}
@@ -375,7 +386,12 @@ func (h *OfficialHandler) serveTaskList(r httpx.Request) error {
 		return err
 	}
 	state := h.Registry.Roster().State()
-	list := generator.TaskList{Office: h.toMeetingData(record.Meeting{}), All: tasks, DaysOff: state.DaysOff, Now: h.Now()}
+	list := generator.TaskList{
+		Office:  h.toMeetingData(record.Meeting{}),
+		All:     tasks,
+		DaysOff: state.DaysOff,
+		Now:     h.Now(),
+	}
 	if parseTaskQuery(r).ForPublicReview {
 		if list.Reports, err = h.Registry.Tasks().LatestReports(r.Context(), tasks); err != nil {
 			return err

@@ -84,7 +84,12 @@ func (h *OfficialHandler) buildDraftText(doc requestedDraft, edits passageEdits,
 	people := h.Registry.Roster().State().People
 	remaining := maps.Clone(edits)
 	addPassage := func(id string, style decree30.PassageKind, source string) {
-		p := protocol.Passage{ID: id, Style: string(style), Text: source, CanAppend: style.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID(""))}
+		p := protocol.Passage{
+			ID:        id,
+			Style:     string(style),
+			Text:      source,
+			CanAppend: style.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID("")),
+		}
 		if edit, changed := remaining[id]; changed {
 			p.Text = edit.Text
 			p.GeneratedText = source
@@ -104,7 +109,14 @@ func (h *OfficialHandler) buildDraftText(doc requestedDraft, edits passageEdits,
 	}
 	for _, id := range slices.Sorted(maps.Keys(remaining)) {
 		if edit := remaining[id]; edit.Text != "" {
-			out.PassagesWithDeletedSource = append(out.PassagesWithDeletedSource, protocol.Passage{ID: id, Style: edit.Style, Text: edit.Text, ETag: passageETag(edit.Text, ""), At: edit.EditedAt, By: people[roster.PersonID(edit.EditedBy)].Name})
+			out.PassagesWithDeletedSource = append(out.PassagesWithDeletedSource, protocol.Passage{
+				ID:    id,
+				Style: edit.Style,
+				Text:  edit.Text,
+				ETag:  passageETag(edit.Text, ""),
+				At:    edit.EditedAt,
+				By:    people[roster.PersonID(edit.EditedBy)].Name,
+			})
 		}
 	}
 	return out
@@ -153,7 +165,12 @@ func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageCh
 		if len(stored) > protocol.MaxPassages || len(data) > protocol.MaxEditedTextBytes {
 			return out, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
-		err = h.KV.Put(r.Context(), kvstore.File{Name: editsStorageKey(r.PathValue("meeting"), doc.ref), By: r.Caller.ID(), At: h.Now(), Data: data})
+		err = h.KV.Put(r.Context(), kvstore.File{
+			Name: editsStorageKey(r.PathValue("meeting"), doc.ref),
+			By:   r.Caller.ID(),
+			At:   h.Now(),
+			Data: data,
+		})
 		if err != nil {
 			return out, err
 		}
@@ -162,7 +179,12 @@ func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageCh
 }
 
 // applyEdit returns the document's edits with change applied.
-func (h *OfficialHandler) applyEdit(doc requestedDraft, edits passageEdits, caller httpx.Caller, change protocol.PassageChange) (passageEdits, error) {
+func (h *OfficialHandler) applyEdit(
+	doc requestedDraft,
+	edits passageEdits,
+	caller httpx.Caller,
+	change protocol.PassageChange,
+) (passageEdits, error) {
 	body, ok := text.CleanParagraphs(change.Text, 0, protocol.MaxPassage)
 	if !ok {
 		return nil, httpx.NewBadRequestError("text")
@@ -195,7 +217,13 @@ func (h *OfficialHandler) applyEdit(doc requestedDraft, edits passageEdits, call
 	case change.Undo || body == source:
 		delete(next, change.ID)
 	default:
-		next[change.ID] = passageEdit{Text: body, OriginalGeneratedText: reviewed, Style: p.Style, EditedBy: caller.ID(), EditedAt: h.Now().UTC().Truncate(time.Millisecond)}
+		next[change.ID] = passageEdit{
+			Text:                  body,
+			OriginalGeneratedText: reviewed,
+			Style:                 p.Style,
+			EditedBy:              caller.ID(),
+			EditedAt:              h.Now().UTC().Truncate(time.Millisecond),
+		}
 	}
 	return next, nil
 }

@@ -81,7 +81,12 @@ func (h *OfficialHandler) extendOfficial(ctx context.Context, x *signing.Extende
 		v.Version = current
 	}
 	file = v.ArchivalFile()
-	cmd := meeting.ExtendOfficial{OfficialRef: v.Ref, Version: v.Version.Version, PreviousHash: file.Hash, File: placeholderFile}
+	cmd := meeting.ExtendOfficial{
+		OfficialRef:  v.Ref,
+		Version:      v.Version.Version,
+		PreviousHash: file.Hash,
+		File:         placeholderFile,
+	}
 	if _, err := meeting.Decide(state, meeting.Actor{Person: by, IsServer: true}, cmd, h.Registry.Now()); err != nil {
 		return file, result, err
 	}

@@ -91,8 +91,12 @@ func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash 
 			return nil, err
 		}
 	}
-	form := faircopy.Form{Letterhead: t.data.Office.Org.Units[t.data.Issuing.Issuer].Letterhead, Left: t.Left, Right: t.Right,
-		IsAdopted: t.adopted.Hash != ""}
+	form := faircopy.Form{
+		Letterhead: t.data.Office.Org.Units[t.data.Issuing.Issuer].Letterhead,
+		Left:       t.Left,
+		Right:      t.Right,
+		IsAdopted:  t.adopted.Hash != "",
+	}
 	if t.history.Kind.IsNumbered() {
 		form.Symbol = t.data.Issuing.Symbol
 	}
@@ -103,7 +107,11 @@ func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash 
 }
 
 // storeFairCopy stores a file that begins with the bytes of a stored one, and is ready to be signed.
-func (h *OfficialHandler) storeFairCopy(ctx context.Context, t officialText, hash string) (file official.File, anchors official.Anchors, err error) {
+func (h *OfficialHandler) storeFairCopy(
+	ctx context.Context,
+	t officialText,
+	hash string,
+) (file official.File, anchors official.Anchors, err error) {
 	own, err := h.readOwnText(ctx, t, hash)
 	if err != nil {
 		return file, anchors, err
@@ -173,7 +181,9 @@ func (h *OfficialHandler) skippedItems(r httpx.Request, o officialRequest) (numb
 		item := o.state.Items[id]
 		return item.State == meeting.Done && item.TimeSpent < meeting.TimeToCorrectWrongAgendaItem
 	}
-	if o.ref.Type != official.Minutes || o.document.Settings.Source.Hash != "" || !slices.ContainsFunc(o.state.ItemsConcludedIn(o.ref), wasBrief) {
+	if o.ref.Type != official.Minutes ||
+		o.document.Settings.Source.Hash != "" ||
+		!slices.ContainsFunc(o.state.ItemsConcludedIn(o.ref), wasBrief) {
 		return nil, nil
 	}
 	draft, err := h.loadDraft(r, o.ref)
@@ -195,7 +205,8 @@ func (h *OfficialHandler) omittedAssignees(ctx context.Context, o officialReques
 	addressees := o.state.OfficialAddressees(draft, h.Registry.Roster().State(), h.Now())
 	for _, t := range tasks {
 		for _, p := range append([]task.Party{t.Assignee}, t.Helpers...) {
-			receives := p.Person == draft.Issuing.Signer || slices.ContainsFunc(addressees, func(a roster.Person) bool { return a.ID == p.Person })
+			receives := p.Person == draft.Issuing.Signer ||
+				slices.ContainsFunc(addressees, func(a roster.Person) bool { return a.ID == p.Person })
 			if !receives && !o.state.Items[t.Source.Item].Restricted && !slices.Contains(names, p.Name) {
 				names = append(names, p.Name)
 			}

@@ -14,8 +14,11 @@ import (
 )
 
 func (h *OfficialHandler) registerHandouts(r *httpx.Router) {
-	httpx.Handle(r, protocol.GetJoinSheet, h.serveJoinSheet, httpx.Route{Summary: "Get the instructions for connecting a device", Produces: "pdf",
-		Allow: func(c httpx.Caller) bool { return c.Person.HasAnyRole() }})
+	httpx.Handle(r, protocol.GetJoinSheet, h.serveJoinSheet, httpx.Route{
+		Summary:  "Get the instructions for connecting a device",
+		Produces: "pdf",
+		Allow:    func(c httpx.Caller) bool { return c.Person.HasAnyRole() },
+	})
 	httpx.Handle(r, protocol.PrintPINHandouts, h.servePINHandouts, httpx.Route{Summary: "Print PIN handouts", Produces: "pdf"})
 	httpx.Handle(r, protocol.GetSeatCards, h.serveSeatCards, httpx.Route{Summary: "Get the seat cards", Produces: "pdf"})
 }
@@ -48,16 +51,25 @@ func (h *OfficialHandler) serveSeatCards(r httpx.Request) error {
 		return httpx.NewBadRequestError("address")
 	}
 	printout := generator.SeatCards{
-		Room: h.Registry.Roster().State().Name, Title: state.Title, Place: state.Place, Address: address, Code: h.Code, Date: h.Now(),
-		Link: h.joinLink(address, url.Values{protocol.CheckInParam: {id}}),
+		Room:    h.Registry.Roster().State().Name,
+		Title:   state.Title,
+		Place:   state.Place,
+		Address: address,
+		Code:    h.Code,
+		Date:    h.Now(),
+		Link:    h.joinLink(address, url.Values{protocol.CheckInParam: {id}}),
 	}
 	if !state.Starts.IsZero() {
 		printout.Starts = state.Starts.In(workday.VietnamTimeZone)
 	}
 	for _, person := range state.PeopleInSeatOrder() {
 		p := state.People[person]
-		printout.People = append(printout.People, generator.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.FullPosition(),
-			Link: h.joinLink(address, url.Values{protocol.CheckInParam: {id}, protocol.PersonParam: {string(person)}})})
+		printout.People = append(printout.People, generator.SeatCard{
+			Seat:     state.Seating.SeatOf(person),
+			Name:     p.Name,
+			Position: p.FullPosition(),
+			Link:     h.joinLink(address, url.Values{protocol.CheckInParam: {id}, protocol.PersonParam: {string(person)}}),
+		})
 	}
 	return h.sendLarge(r, "Mã QR báo có mặt.pdf", printout.PDF)
 }
@@ -86,8 +98,11 @@ func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 	}
 	room := h.Registry.Roster().State()
 	printout := generator.PINSlips{
-		Room: room.Name, Address: body.Address, Code: h.Code, Date: h.Now(),
-		Link: h.joinLink(body.Address, nil),
+		Room:    room.Name,
+		Address: body.Address,
+		Code:    h.Code,
+		Date:    h.Now(),
+		Link:    h.joinLink(body.Address, nil),
 	}
 	for _, slip := range body.Handouts {
 		p, ok := room.People[roster.PersonID(slip.Person)]
@@ -100,7 +115,12 @@ func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 		if len(slip.PIN) > protocol.MaxPINBytes {
 			return httpx.NewBadRequestError("pin")
 		}
-		printout.People = append(printout.People, generator.PINSlip{Name: p.Name, Position: p.Position, Unit: p.Unit, PIN: slip.PIN})
+		printout.People = append(printout.People, generator.PINSlip{
+			Name:     p.Name,
+			Position: p.Position,
+			Unit:     p.Unit,
+			PIN:      slip.PIN,
+		})
 	}
 	return h.sendLarge(r, "Phiếu mã PIN.pdf", printout.PDF)
 }
@@ -111,6 +131,12 @@ func (h *OfficialHandler) serveJoinSheet(r httpx.Request) error {
 	if !httpx.HostPortPattern.MatchString(address) {
 		return httpx.NewBadRequestError("address")
 	}
-	sheet := generator.PINSlips{Room: h.Registry.Roster().State().Name, Address: address, Code: h.Code, Date: h.Now(), Link: h.joinLink(address, nil)}
+	sheet := generator.PINSlips{
+		Room:    h.Registry.Roster().State().Name,
+		Address: address,
+		Code:    h.Code,
+		Date:    h.Now(),
+		Link:    h.joinLink(address, nil),
+	}
 	return sendGenerated(r, "Hướng dẫn kết nối.pdf", sheet.InstructionsPDF)
 }

@@ -71,8 +71,10 @@ func (h *OfficialHandler) buildOfficialText(r httpx.Request, o officialRequest) 
 }
 
 func (t officialText) signers() official.Signers {
-	return official.Signers{Secretary: official.Signer{Person: meeting.PersonID(t.Left.Person), Name: t.Left.Name},
-		Chair: official.Signer{Person: meeting.PersonID(t.Right.Person), Name: t.Right.Name}}
+	return official.Signers{
+		Secretary: official.Signer{Person: meeting.PersonID(t.Left.Person), Name: t.Left.Name},
+		Chair:     official.Signer{Person: meeting.PersonID(t.Right.Person), Name: t.Right.Name},
+	}
 }
 
 // concludedItems lists the items whose conclusion the text prints word for word.
@@ -105,8 +107,15 @@ func (h *OfficialHandler) storeOfficialPDF(r httpx.Request, doc decree30.Documen
 		return official.File{}, official.Anchors{}, err
 	}
 	stored, err := h.Documents.Upload(r.Context(), "official.pdf", &out)
-	anchors := official.Anchors{Secretary: official.Anchor(a.Secretary), Chair: official.Anchor(a.Chair), Seal: official.Anchor(a.Seal),
-		Number: official.Anchor(a.Number), Day: official.Anchor(a.Day), Month: official.Anchor(a.Month), Year: official.Anchor(a.Year)}
+	anchors := official.Anchors{
+		Secretary: official.Anchor(a.Secretary),
+		Chair:     official.Anchor(a.Chair),
+		Seal:      official.Anchor(a.Seal),
+		Number:    official.Anchor(a.Number),
+		Day:       official.Anchor(a.Day),
+		Month:     official.Anchor(a.Month),
+		Year:      official.Anchor(a.Year),
+	}
 	return official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, anchors, err
 }
 
@@ -145,5 +154,9 @@ func (h *OfficialHandler) serveInvitationToInvitee(r httpx.Request, state meetin
 	if err != nil {
 		return err
 	}
-	return h.sendLarge(r, protocol.FileNameParts{Kind: protocol.DraftInvitation, Date: state.Starts}.Name("pdf"), invitation.WithEdits(edits).PDF)
+	return h.sendLarge(
+		r,
+		protocol.FileNameParts{Kind: protocol.DraftInvitation, Date: state.Starts}.Name("pdf"),
+		invitation.WithEdits(edits).PDF,
+	)
 }

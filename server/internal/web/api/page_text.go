@@ -19,7 +19,10 @@ import (
 func (h *DocumentHandler) registerPageText(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetPageText, h.servePageText, httpx.Route{Summary: "Get a page's text"})
 	httpx.Handle(r, protocol.GetTaskPageText, h.servePageText, httpx.Route{Summary: "Get a page's text of a task's file"})
-	httpx.Handle(r, protocol.GetTextRun, h.serveTextRun, httpx.Route{Summary: "Get the texts of consecutive pages", Produces: "application/octet-stream"})
+	httpx.Handle(r, protocol.GetTextRun, h.serveTextRun, httpx.Route{
+		Summary:  "Get the texts of consecutive pages",
+		Produces: "application/octet-stream",
+	})
 }
 
 func (h *DocumentHandler) servePageText(r httpx.Request) error {

@@ -187,19 +187,32 @@ func (h *PeopleHandler) setPIN(r httpx.Request) error {
 	if err := h.Accounts.ResetSecret(r.Context(), person, body.New, r.Caller.Person); err != nil {
 		return err
 	}
-	record := protocol.SignInRecord{What: protocol.PINRenewed, Person: string(person), Name: p.Name, By: r.Caller.Person.Name}
+	record := protocol.SignInRecord{
+		What:   protocol.PINRenewed,
+		Person: string(person),
+		Name:   p.Name,
+		By:     r.Caller.Person.Name,
+	}
 	return h.writeAuditEntryIgnoringCancel(r, record)
 }
 
 func (h *PeopleHandler) changeOwnPIN(r httpx.Request, body protocol.ChangePINRequest) error {
-	if r.Caller.Person.Admin && h.Registry.Roster().State().Profile.Policy().AdminSecondFactor && (!account.IsPassword(body.New) || account.ValidateSecret(body.New) != nil) {
+	if r.Caller.Person.Admin &&
+		h.Registry.Roster().State().Profile.Policy().AdminSecondFactor &&
+		(!account.IsPassword(body.New) || account.ValidateSecret(body.New) != nil) {
 		return &account.StepError{Code: protocol.CodeWeakPassword}
 	}
 	if err := h.Accounts.ChangeSecret(r.Context(), r.Caller.Person.ID, body.Old, body.New, r.Caller.Token); err != nil {
 		h.Auth.LogRefusedSignIn(r.Request, r.Caller.ID(), r.Caller.Session.Device, err)
 		return err
 	}
-	return h.writeAuditEntryIgnoringCancel(r, protocol.SignInRecord{What: protocol.PINChanged, Person: r.Caller.ID(), Name: r.Caller.Person.Name, Device: r.Caller.Session.Device, Unencrypted: httpx.IsPlainHTTP(r.Request)})
+	return h.writeAuditEntryIgnoringCancel(r, protocol.SignInRecord{
+		What:        protocol.PINChanged,
+		Person:      r.Caller.ID(),
+		Name:        r.Caller.Person.Name,
+		Device:      r.Caller.Session.Device,
+		Unencrypted: httpx.IsPlainHTTP(r.Request),
+	})
 }
 
 // writeAuditEntryIgnoringCancel writes an audit log entry, even if the client has disconnected.

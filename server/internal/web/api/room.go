@@ -143,7 +143,11 @@ func (h *RoomHandler) removeDaysOff(r httpx.Request) error {
 
 func (h *RoomHandler) serveLivenessCheck(httpx.Request) (protocol.Health, error) {
 	return protocol.Health{
-		Status: "ok", Room: h.RoomID, Name: h.Registry.Roster().State().Name, Program: h.ProgramVersion, Protocol: protocol.Version,
+		Status:   "ok",
+		Room:     h.RoomID,
+		Name:     h.Registry.Roster().State().Name,
+		Program:  h.ProgramVersion,
+		Protocol: protocol.Version,
 	}, nil
 }
 

@@ -92,7 +92,14 @@ func (p *peopleCache) get(state *roster.State, day org.Date) (precompressedRespo
 	}
 	people := slices.DeleteFunc(state.SortedPeople(), func(p roster.Person) bool { return p.HasExpired(day) })
 	for i, p := range people { // only these fields are public; roles are not
-		people[i] = roster.Person{ID: p.ID, Kind: p.Kind, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Order}
+		people[i] = roster.Person{
+			ID:       p.ID,
+			Kind:     p.Kind,
+			Name:     p.Name,
+			Position: p.Position,
+			Unit:     p.Unit,
+			Order:    p.Order,
+		}
 	}
 	list, err := json.Marshal(people)
 	if err != nil {
@@ -111,8 +118,14 @@ func (p *peopleCache) get(state *roster.State, day org.Date) (precompressedRespo
 func (h *RoomHandler) serveRoomInfo(r httpx.Request) error {
 	state := h.Registry.Roster().StatePointer()
 	info := protocol.RoomInfo{
-		Room: h.RoomID, Name: state.Name, Protocol: protocol.Version, Program: h.ProgramVersion, Fingerprint: h.Fingerprint, Now: h.Now(),
-		Profile: state.Profile, Identity: h.Identity.Method(),
+		Room:        h.RoomID,
+		Name:        state.Name,
+		Protocol:    protocol.Version,
+		Program:     h.ProgramVersion,
+		Fingerprint: h.Fingerprint,
+		Now:         h.Now(),
+		Profile:     state.Profile,
+		Identity:    h.Identity.Method(),
 	}
 	if !h.Auth.MaySeeNames(r.Request, r.Header.Get(protocol.DeviceKeyHeader)) {
 		info.NamesHidden = true

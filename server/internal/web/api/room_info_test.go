@@ -36,7 +36,14 @@ func TestCompressedSuffixIsValidGzip(t *testing.T) {
 
 func TestAcceptsGzip(t *testing.T) {
 	for header, want := range map[string]bool{
-		"": false, "gzip": true, "br, GZIP;q=0.5": true, "gzip; q=0": false, "gzip;q=0.0, br": false, "deflate": false, "gzip;q=x": false, "xgzip": false,
+		"":               false,
+		"gzip":           true,
+		"br, GZIP;q=0.5": true,
+		"gzip; q=0":      false,
+		"gzip;q=0.0, br": false,
+		"deflate":        false,
+		"gzip;q=x":       false,
+		"xgzip":          false,
 	} {
 		r := httptest.NewRequest("GET", "/", nil)
 		r.Header.Set("Accept-Encoding", header)
@@ -66,7 +73,8 @@ func TestPeopleListIsCompressedOnce(t *testing.T) {
 	}
 	got, err := p.get(session, "")
 	var list []roster.Person
-	if err := json.Unmarshal(bytes.TrimSuffix(got.uncompressed, []byte("}")), &list); err != nil || !reflect.DeepEqual(list, session.SortedPeople()) {
+	if err := json.Unmarshal(bytes.TrimSuffix(got.uncompressed, []byte("}")), &list); err != nil ||
+		!reflect.DeepEqual(list, session.SortedPeople()) {
 		t.Errorf("%d people, %v", len(list), err)
 	}
 	if _, other := p.get(two, ""); p.buildCount != 2 || err != nil || other != nil {

@@ -62,7 +62,8 @@ func scheduleChangeID(meetingID string, s meeting.State) string {
 	if at.IsZero() {
 		return ""
 	}
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s %d %t %d %d %s", meetingID, at.UnixMilli(), s.IsCancelled(), s.Starts.Unix(), s.Ends.Unix(), cmp.Or(string(s.Hall), s.Place)))
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s %d %t %d %d %s",
+		meetingID, at.UnixMilli(), s.IsCancelled(), s.Starts.Unix(), s.Ends.Unix(), cmp.Or(string(s.Hall), s.Place)))
 	return fmt.Sprintf("schedule-%x", sum[:16])
 }
 

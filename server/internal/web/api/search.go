@@ -83,7 +83,13 @@ func (h *DocumentHandler) isConfidential(f engine.ReadableFile) bool {
 
 // addHits adds the hits from the given offset on, and sets out.Next when the response is full. It adds only exact
 // matches below firstNearMissOffset, and only near misses from there on.
-func (h *DocumentHandler) addHits(ctx context.Context, out *protocol.SearchResponse, files []engine.ReadableFile, q text.Query, offset int) error {
+func (h *DocumentHandler) addHits(
+	ctx context.Context,
+	out *protocol.SearchResponse,
+	files []engine.ReadableFile,
+	q text.Query,
+	offset int,
+) error {
 	near := offset >= firstNearMissOffset
 	skip := offset
 	if near {
@@ -98,7 +104,14 @@ func (h *DocumentHandler) addHits(ctx context.Context, out *protocol.SearchRespo
 		offset++
 		file := fileWithHash(files, hash)
 		for _, match := range matches {
-			out.Hits = append(out.Hits, protocol.Hit{Item: string(file.Item), Document: string(file.Document), Version: file.Version, Hash: hash, Page: page, PageMatch: match})
+			out.Hits = append(out.Hits, protocol.Hit{
+				Item:      string(file.Item),
+				Document:  string(file.Document),
+				Version:   file.Version,
+				Hash:      hash,
+				Page:      page,
+				PageMatch: match,
+			})
 		}
 		return true
 	})
@@ -151,14 +164,22 @@ func parseOffset(query url.Values) (int, error) {
 
 // listUnsearchableDocuments lists the documents that cannot be searched completely, because they are confidential, or
 // some of their pages are scanned images or are not yet indexed.
-func (h *DocumentHandler) listUnsearchableDocuments(r httpx.Request, files []engine.ReadableFile) (out []protocol.UnsearchedDocument, err error) {
+func (h *DocumentHandler) listUnsearchableDocuments(
+	r httpx.Request,
+	files []engine.ReadableFile,
+) (out []protocol.UnsearchedDocument, err error) {
 	coverage, err := h.Documents.Coverage(r.Context(), hashesOf(files))
 	if err != nil {
 		return nil, err
 	}
 	for _, file := range files {
 		if h.isConfidential(file) {
-			out = append(out, protocol.UnsearchedDocument{Item: string(file.Item), Document: string(file.Document), Hash: file.Hash, Confidential: true})
+			out = append(out, protocol.UnsearchedDocument{
+				Item:         string(file.Item),
+				Document:     string(file.Document),
+				Hash:         file.Hash,
+				Confidential: true,
+			})
 			continue
 		}
 		c, ok := coverage[file.Hash]
@@ -170,8 +191,14 @@ func (h *DocumentHandler) listUnsearchableDocuments(r httpx.Request, files []eng
 			scanned += c.PendingScans
 		}
 		if ok && scanned+unread > 0 {
-			out = append(out, protocol.UnsearchedDocument{Item: string(file.Item), Document: string(file.Document), Hash: file.Hash,
-				Pages: c.TotalPages, Scanned: scanned, Unread: unread})
+			out = append(out, protocol.UnsearchedDocument{
+				Item:     string(file.Item),
+				Document: string(file.Document),
+				Hash:     file.Hash,
+				Pages:    c.TotalPages,
+				Scanned:  scanned,
+				Unread:   unread,
+			})
 		}
 	}
 	return out, nil
@@ -198,8 +225,12 @@ func (h *DocumentHandler) searchAllMeetings(r httpx.Request) (out protocol.Meeti
 			return out, err
 		}
 		hits := slices.Concat(m.textHits, pages)
-		out.Meetings = append(out.Meetings, protocol.MeetingMatch{Meeting: m.Summary, External: m.IsExternal(),
-			Hits: protocol.ExactHitsFirst(hits, len(hits)), Pages: m.pages})
+		out.Meetings = append(out.Meetings, protocol.MeetingMatch{
+			Meeting:  m.Summary,
+			External: m.IsExternal(),
+			Hits:     protocol.ExactHitsFirst(hits, len(hits)),
+			Pages:    m.pages,
+		})
 	}
 	return out, nil
 }
@@ -214,7 +245,13 @@ type foundMeeting struct {
 
 // findMeetings returns the meetings with an exact match, followed by those that have only near misses. It stops when it
 // has found enough meetings with an exact match.
-func (h *DocumentHandler) findMeetings(ctx context.Context, person string, q text.Query, filter engine.MeetingFilter, enough int) ([]foundMeeting, error) {
+func (h *DocumentHandler) findMeetings(
+	ctx context.Context,
+	person string,
+	q text.Query,
+	filter engine.MeetingFilter,
+	enough int,
+) ([]foundMeeting, error) {
 	var exact, near []foundMeeting
 	if q.Phrase() == "" {
 		err := h.Registry.Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
@@ -237,7 +274,10 @@ func (h *DocumentHandler) findMeetings(ctx context.Context, person string, q tex
 	err = h.Registry.Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
 		var author search.Author
 		author.Notes, notesErr = h.Notes.TypedNotes(ctx, person, m.Summary.ID)
-		f := foundMeeting{SearchableMeeting: m, textHits: append(m.FindText(q, protocol.MaxMeetingHits), m.FindOwn(author, q, protocol.MaxMeetingHits)...)}
+		f := foundMeeting{
+			SearchableMeeting: m,
+			textHits:          append(m.FindText(q, protocol.MaxMeetingHits), m.FindOwn(author, q, protocol.MaxMeetingHits)...),
+		}
 		for _, d := range m.Documents() {
 			if n := pagesByHash[d.Hash]; n > 0 && !h.isConfidential(d) {
 				f.files = append(f.files, d)

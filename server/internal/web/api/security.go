@@ -34,14 +34,20 @@ func (h *SecurityHandler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Reject a device or withdraw its approval", Role: roster.Administrator})
 	httpx.Handle(r, protocol.ListAccounts, h.listAccounts, httpx.Route{Summary: "List all accounts", Produces: "csv"})
 	httpx.Handle(r, protocol.Unlock, h.unlock, httpx.Route{Summary: "Lift the idle lock with the PIN", Routine: true, WhileLocked: true})
-	httpx.Handle(r, protocol.PostponeIdleLock, h.postponeIdleLock, httpx.Route{Summary: "Postpone the idle lock", Routine: true, WhileLocked: true})
+	httpx.Handle(r, protocol.PostponeIdleLock, h.postponeIdleLock, httpx.Route{
+		Summary:     "Postpone the idle lock",
+		Routine:     true,
+		WhileLocked: true,
+	})
 }
 
 func (h *SecurityHandler) serveSecurity(r httpx.Request) (protocol.Security, error) {
 	details, err := h.Accounts.Details(r.Context(), r.Caller.Person.ID)
 	return protocol.Security{
-		Profile: h.Registry.Roster().State().Profile, SecondFactor: r.Caller.Session.HasSecondFactor(),
-		RecoveryCodesLeft: details.RecoveryCodesLeft, Devices: h.Auth.Approvals.All(),
+		Profile:           h.Registry.Roster().State().Profile,
+		SecondFactor:      r.Caller.Session.HasSecondFactor(),
+		RecoveryCodesLeft: details.RecoveryCodesLeft,
+		Devices:           h.Auth.Approvals.All(),
 	}, err
 }
 
@@ -107,7 +113,12 @@ func (h *SecurityHandler) approveSignedInDevices(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		devices = append(devices, deviceapproval.Device{ID: s.Device.ID, KeyDigest: details.KeyDigestByDeviceID[s.Device.ID], Name: s.Device.Name, Person: string(s.Person)})
+		devices = append(devices, deviceapproval.Device{
+			ID:        s.Device.ID,
+			KeyDigest: details.KeyDigestByDeviceID[s.Device.ID],
+			Name:      s.Device.Name,
+			Person:    string(s.Person),
+		})
 	}
 	return h.Auth.Approvals.Add(ctx, devices...)
 }
@@ -123,8 +134,13 @@ func (h *SecurityHandler) decideDevice(r httpx.Request) (out protocol.Security, 
 		return out, err
 	}
 	state := h.Registry.Roster().State()
-	record := protocol.SignInRecord{What: protocol.DeviceApproved, Person: d.Person, Name: state.People[roster.PersonID(d.Person)].Name,
-		Device: protocol.Device{ID: d.ID, Name: d.Name}, By: r.Caller.Person.Name}
+	record := protocol.SignInRecord{
+		What:   protocol.DeviceApproved,
+		Person: d.Person,
+		Name:   state.People[roster.PersonID(d.Person)].Name,
+		Device: protocol.Device{ID: d.ID, Name: d.Name},
+		By:     r.Caller.Person.Name,
+	}
 	if !approve {
 		record.What = protocol.DeviceUnapproved
 	}
@@ -157,7 +173,12 @@ func (h *SecurityHandler) replaceRecoveryCodes(r httpx.Request) (out protocol.Se
 	}
 	out, err = h.serveSecurity(r)
 	out.RecoveryCodes = codes
-	record := protocol.SignInRecord{What: protocol.RecoveryCodesIssued, Person: r.Caller.ID(), Name: r.Caller.Person.Name, Device: r.Caller.Session.Device}
+	record := protocol.SignInRecord{
+		What:   protocol.RecoveryCodesIssued,
+		Person: r.Caller.ID(),
+		Name:   r.Caller.Person.Name,
+		Device: r.Caller.Session.Device,
+	}
 	return out, errors.Join(err, h.writeAuditEntryIgnoringCancel(r, record))
 }
 
@@ -189,8 +210,17 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 		if err != nil {
 			return err
 		}
-		entry := protocol.AccountEntry{ID: string(p.ID), Kind: string(p.Kind), Name: p.Name, Department: p.Unit, Locked: state.Locked[p.ID] || h.Auth.HasAccountExpired(p.ID),
-			SecondFactor: d.HasTOTP, Created: d.CreatedAt, LastUsed: d.LastUsedAt, SecretChanged: d.SecretSetAt}
+		entry := protocol.AccountEntry{
+			ID:            string(p.ID),
+			Kind:          string(p.Kind),
+			Name:          p.Name,
+			Department:    p.Unit,
+			Locked:        state.Locked[p.ID] || h.Auth.HasAccountExpired(p.ID),
+			SecondFactor:  d.HasTOTP,
+			Created:       d.CreatedAt,
+			LastUsed:      d.LastUsedAt,
+			SecretChanged: d.SecretSetAt,
+		}
 		if p.Admin {
 			entry.Kind = protocol.AccountKindAdministrator
 		}
@@ -199,7 +229,12 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 	for _, a := range h.Keys.Accounts() {
 		list.Accounts = append(list.Accounts, serviceAccountEntry(a))
 	}
-	record := protocol.SignInRecord{What: protocol.AccountListRead, Person: r.Caller.ID(), Name: r.Caller.Person.Name, Device: r.Caller.Session.Device}
+	record := protocol.SignInRecord{
+		What:   protocol.AccountListRead,
+		Person: r.Caller.ID(),
+		Name:   r.Caller.Person.Name,
+		Device: r.Caller.Session.Device,
+	}
 	if err := h.writeAuditEntryIgnoringCancel(r, record); err != nil {
 		return err
 	}
@@ -208,7 +243,9 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 		return nil
 	}
 	translate := h.Translator.FormatVietnamese
-	return sendGenerated(r, translate("account_list.file"), func(w io.Writer) error { return generator.WriteAccountList(w, list, translate) })
+	return sendGenerated(r, translate("account_list.file"), func(w io.Writer) error {
+		return generator.WriteAccountList(w, list, translate)
+	})
 }
 
 // serviceAccountEntry describes a service account by the dates of its keys.

@@ -43,7 +43,13 @@ func (h *PeopleHandler) signIn(r httpx.Request, body protocol.SignInRequest) (ou
 		httpx.SetCookieOfSession(r.Writer, r.Request, caller)
 		token = "" // keep the token away from scripts
 	}
-	return protocol.Session{Token: token, Person: caller.Person, Expires: session.ExpiresAt, PINResets: resets, RecoveryCodes: caller.RecoveryCodes}, nil
+	return protocol.Session{
+		Token:         token,
+		Person:        caller.Person,
+		Expires:       session.ExpiresAt,
+		PINResets:     resets,
+		RecoveryCodes: caller.RecoveryCodes,
+	}, nil
 }
 
 // signOut ends a session. A device that was ordered to erase its data also signs out afterwards, and the server treats
@@ -120,6 +126,11 @@ func (h *PeopleHandler) issueAdmissionCode(r httpx.Request) (out protocol.SignIn
 	if err != nil {
 		return out, err
 	}
-	record := protocol.SignInRecord{What: protocol.AdmissionIssued, Person: string(p.ID), Name: p.Name, By: r.Caller.Person.Name}
+	record := protocol.SignInRecord{
+		What:   protocol.AdmissionIssued,
+		Person: string(p.ID),
+		Name:   p.Name,
+		By:     r.Caller.Person.Name,
+	}
 	return admission, h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }

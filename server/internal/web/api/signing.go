@@ -103,7 +103,11 @@ func (h *SigningHandler) findAttempt(matches func(meeting.PersonID, *signingAtte
 // unless it is their own answer to a consultation.
 func (h *SigningHandler) loadForSigner(r httpx.Request) (officialRequest, error) {
 	o, err := h.Official.loadOfficial(r)
-	if err == nil && !o.viewer.IsSecretary && !o.viewer.IsChair && !slices.ContainsFunc(o.document.Versions, o.viewer.Signs) && o.ref != meeting.AnswerRef {
+	if err == nil &&
+		!o.viewer.IsSecretary &&
+		!o.viewer.IsChair &&
+		!slices.ContainsFunc(o.document.Versions, o.viewer.Signs) &&
+		o.ref != meeting.AnswerRef {
 		err = httpx.ErrNotAllowed
 	}
 	return o, err
@@ -131,7 +135,13 @@ func reportChangeAsOutdated(err error) error {
 // newAttempt checks that the caller may sign the target now.
 func (h *SigningHandler) newAttempt(o officialRequest, target protocol.SigningTarget) (*signingAttempt, error) {
 	version, _ := o.document.Version(target.Version)
-	a := &signingAttempt{SigningTarget: target, meetingID: o.meetingID, ref: o.ref, number: version.Number, expires: h.Official.Now().Add(protocol.SigningTimeout)}
+	a := &signingAttempt{
+		SigningTarget: target,
+		meetingID:     o.meetingID,
+		ref:           o.ref,
+		number:        version.Number,
+		expires:       h.Official.Now().Add(protocol.SigningTimeout),
+	}
 	return a, h.checkAttempt(o, a)
 }
 
@@ -231,7 +241,11 @@ func (h *SigningHandler) requestTimestamp(ctx context.Context, signature []byte)
 
 // limitBody limits the size of a request body, and the pause between its chunks instead of its total time.
 func limitBody(r httpx.Request, maxBytes int64) io.ReadCloser {
-	return http.MaxBytesReader(r.Writer, io.NopCloser(&idleTimeoutReader{body: r.Body, controller: http.NewResponseController(r.Writer)}), maxBytes)
+	return http.MaxBytesReader(
+		r.Writer,
+		io.NopCloser(&idleTimeoutReader{body: r.Body, controller: http.NewResponseController(r.Writer)}),
+		maxBytes,
+	)
 }
 
 // acceptSignedFile records a file that was signed with another program.
@@ -277,8 +291,14 @@ func (h *SigningHandler) beginSigning(r httpx.Request) (out protocol.SigningProg
 	if err != nil {
 		return out, err
 	}
-	request := signing.Request{Version: o.document.Latest(), Role: body.Role, Certificates: body.Certificates, Image: body.Image,
-		Time: h.Official.Now(), Timestamp: h.requestTimestamp}
+	request := signing.Request{
+		Version:      o.document.Latest(),
+		Role:         body.Role,
+		Certificates: body.Certificates,
+		Image:        body.Image,
+		Time:         h.Official.Now(),
+		Timestamp:    h.requestTimestamp,
+	}
 	if request.File, err = h.Official.readFile(r.Context(), a.Hash); err != nil {
 		return out, err
 	}

@@ -23,8 +23,11 @@ func (h *StatisticsHandler) Register(r *httpx.Router) {
 
 func parseStatisticsQuery(r httpx.Request) protocol.StatisticsQuery {
 	q := r.URL.Query()
-	return protocol.StatisticsQuery{Period: org.Period{From: org.Date(q.Get("from")), Until: org.Date(q.Get("until"))},
-		Body: org.BodyID(q.Get("body")), Unit: org.UnitID(q.Get("unit"))}
+	return protocol.StatisticsQuery{
+		Period: org.Period{From: org.Date(q.Get("from")), Until: org.Date(q.Get("until"))},
+		Body:   org.BodyID(q.Get("body")),
+		Unit:   org.UnitID(q.Get("unit")),
+	}
 }
 
 func (h *StatisticsHandler) serveStatistics(r httpx.Request) (protocol.Statistics, error) {
@@ -54,9 +57,18 @@ func (h *StatisticsHandler) serveDraft(r httpx.Request) error {
 	return h.Official.sendLarge(r, query.FileName(format), write)
 }
 
-func (h *OfficialHandler) buildStatistics(r httpx.Request, query protocol.StatisticsQuery, office generator.MeetingData) (generator.Statistics, error) {
+func (h *OfficialHandler) buildStatistics(
+	r httpx.Request,
+	query protocol.StatisticsQuery,
+	office generator.MeetingData,
+) (generator.Statistics, error) {
 	figures, err := h.Statistics.Compute(r.Context(), r.Caller.ID(), query)
 	structure := office.Office.Org
-	return generator.Statistics{Statistics: figures, Office: office, Requester: r.Caller.Person.Honorific.Before(r.Caller.Person.Name),
-		BodyName: structure.Bodies[query.Body].Name, UnitName: structure.Units[query.Unit].Name}, err
+	return generator.Statistics{
+		Statistics: figures,
+		Office:     office,
+		Requester:  r.Caller.Person.Honorific.Before(r.Caller.Person.Name),
+		BodyName:   structure.Bodies[query.Body].Name,
+		UnitName:   structure.Units[query.Unit].Name,
+	}, err
 }

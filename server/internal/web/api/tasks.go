@@ -31,7 +31,9 @@ type TaskHandler struct {
 // Register adds h's routes.
 func (h *TaskHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetTaskStats, h.serveTaskStats, httpx.Route{Summary: "Count tasks"})
-	httpx.Handle(r, protocol.ListMeetingTasks, h.listMeetingTasks, httpx.Route{Summary: "List other people's tasks from the caller's meetings"})
+	httpx.Handle(r, protocol.ListMeetingTasks, h.listMeetingTasks, httpx.Route{
+		Summary: "List other people's tasks from the caller's meetings",
+	})
 	httpx.Handle(r, protocol.GetTaskCalendar, h.serveCalendarAddress,
 		httpx.Route{Summary: "Get the address of the deadline calendar"})
 	httpx.Handle(r, protocol.ReplaceTaskCalendar, h.replaceCalendarAddress,
@@ -45,7 +47,12 @@ func (h *TaskHandler) Register(r *httpx.Router) {
 // parseTaskQuery reads the task query from the URL.
 func parseTaskQuery(r httpx.Request) engine.TaskQuery {
 	q := r.URL.Query()
-	return engine.TaskQuery{MeetingID: q.Get("meeting"), IncludeFinished: q.Has("finished"), ForPublicReview: q.Has("review"), MeetingKind: q.Get("kind")}
+	return engine.TaskQuery{
+		MeetingID:       q.Get("meeting"),
+		IncludeFinished: q.Has("finished"),
+		ForPublicReview: q.Has("review"),
+		MeetingKind:     q.Get("kind"),
+	}
 }
 
 // serveTaskStats returns task counts for charts.
@@ -66,8 +73,18 @@ func (h *TaskHandler) listMeetingTasks(r httpx.Request) (protocol.MeetingTasks, 
 	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), me, engine.TaskQuery{MeetingID: r.Query("meeting"), IncludeFinished: true})
 	for _, t := range tasks {
 		if t.Parent == "" && !t.Involves(me) {
-			out = append(out, task.Task{ID: t.ID, Description: t.Description, Assigner: t.Assigner, Assignee: t.Assignee, Helpers: t.Helpers,
-				Due: t.Due, State: t.State, Source: t.Source, AssignedAt: t.AssignedAt, Since: t.Since})
+			out = append(out, task.Task{
+				ID:          t.ID,
+				Description: t.Description,
+				Assigner:    t.Assigner,
+				Assignee:    t.Assignee,
+				Helpers:     t.Helpers,
+				Due:         t.Due,
+				State:       t.State,
+				Source:      t.Source,
+				AssignedAt:  t.AssignedAt,
+				Since:       t.Since,
+			})
 		}
 	}
 	return protocol.MeetingTasks{Tasks: out[max(len(out)-protocol.MaxMeetingTasks, 0):]}, err
@@ -115,7 +132,13 @@ func (h *TaskHandler) replaceCalendarAddress(r httpx.Request) (out protocol.Task
 	}
 	key := rand.Text()
 	// The title ties the token to the current PIN: the generation increases with every change of the PIN.
-	err = h.KV.Put(r.Context(), kvstore.File{Name: calendarStorageKeyPrefix + r.Caller.ID(), Title: strconv.FormatInt(generation, 10), By: r.Caller.ID(), At: h.Now(), Data: []byte(key)})
+	err = h.KV.Put(r.Context(), kvstore.File{
+		Name:  calendarStorageKeyPrefix + r.Caller.ID(),
+		Title: strconv.FormatInt(generation, 10),
+		By:    r.Caller.ID(),
+		At:    h.Now(),
+		Data:  []byte(key),
+	})
 	return calendarAddress(r.Caller.ID(), key), err
 }
 

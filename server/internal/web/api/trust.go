@@ -26,7 +26,10 @@ func (h *DocumentHandler) registerTrust(r *httpx.Router) {
 }
 
 // setTimestampServer saves the address even if the test fails, because the server may be reachable only at times.
-func (h *DocumentHandler) setTimestampServer(r httpx.Request, body protocol.TimestampServer) (out protocol.TimestampServerStatus, err error) {
+func (h *DocumentHandler) setTimestampServer(
+	r httpx.Request,
+	body protocol.TimestampServer,
+) (out protocol.TimestampServerStatus, err error) {
 	if body.URL != "" && !tsa.IsURL(body.URL) {
 		return out, httpx.NewBadRequestError("url")
 	}

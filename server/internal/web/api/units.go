@@ -26,7 +26,12 @@ func (h *PeopleHandler) registerUnits(r *httpx.Router) {
 	httpx.Handle(r, protocol.ExportOrg, h.exportOrg,
 		httpx.Route{Summary: "Export units and people", Allow: h.administersRoomOrUnit, Produces: "xlsx"})
 	httpx.Handle(r, protocol.PreviewOrgImport, h.previewOrgImport,
-		httpx.Route{Summary: "Preview an import of units and people", Allow: h.administersRoomOrUnit, Routine: true, Consumes: "xlsx"})
+		httpx.Route{
+			Summary:  "Preview an import of units and people",
+			Allow:    h.administersRoomOrUnit,
+			Routine:  true,
+			Consumes: "xlsx",
+		})
 	httpx.Handle(r, protocol.LockAccount, h.lockPerson, httpx.Route{Summary: "Lock or unlock an account"})
 }
 
@@ -98,7 +103,12 @@ func (h *PeopleHandler) lockPerson(r httpx.Request, body protocol.AccountLock) e
 	if err := h.Registry.Roster().Do(r.Context(), h.rosterActor(r.Caller), roster.LockPerson{Person: person, On: body.On}); err != nil {
 		return err
 	}
-	record := protocol.SignInRecord{What: protocol.AccountUnlocked, Person: string(person), Name: before.People[person].Name, By: r.Caller.Person.Name}
+	record := protocol.SignInRecord{
+		What:   protocol.AccountUnlocked,
+		Person: string(person),
+		Name:   before.People[person].Name,
+		By:     r.Caller.Person.Name,
+	}
 	if body.On {
 		record.What = protocol.AccountLocked
 		h.Hub.DisconnectPerson(string(person))
@@ -163,7 +173,11 @@ func (h *PeopleHandler) previewOrgImport(r httpx.Request) (out protocol.ImportPr
 // listUnitMeetings lists the meetings in which a unit takes part.
 func (h *MeetingHandler) listUnitMeetings(r httpx.Request) (out protocol.UnitMeetings, err error) {
 	query := r.URL.Query()
-	filter := engine.MeetingFilter{UnitID: org.UnitID(r.PathValue("unit")), UnitRole: protocol.UnitRole(query.Get("role")), Body: org.BodyID(query.Get("body"))}
+	filter := engine.MeetingFilter{
+		UnitID:   org.UnitID(r.PathValue("unit")),
+		UnitRole: protocol.UnitRole(query.Get("role")),
+		Body:     org.BodyID(query.Get("body")),
+	}
 	if _, ok := h.Registry.Roster().State().Org.Units[filter.UnitID]; !ok {
 		return out, httpx.ErrNotFound
 	}

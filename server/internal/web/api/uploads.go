@@ -64,19 +64,30 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 // describeUpload returns the size of a stored file and its warnings.
 func describeUpload(hash string, size int64, info document.Info) protocol.UploadResponse {
 	response := protocol.UploadResponse{
-		Hash: hash, Pages: info.PageCount(), Bytes: size,
-		MissingGlyphs: info.MissingGlyphs, CommentsUnread: info.CommentsUnread, SubstitutedFonts: info.ReplacedFonts,
-		LegacyTextConverted: info.LegacyTextConverted, MissingTextCount: info.MissingTextCount,
-		Omissions: info.Omissions,
+		Hash:                hash,
+		Pages:               info.PageCount(),
+		Bytes:               size,
+		MissingGlyphs:       info.MissingGlyphs,
+		CommentsUnread:      info.CommentsUnread,
+		SubstitutedFonts:    info.ReplacedFonts,
+		LegacyTextConverted: info.LegacyTextConverted,
+		MissingTextCount:    info.MissingTextCount,
+		Omissions:           info.Omissions,
 	}
 	for _, loss := range info.MissingText {
-		response.MissingText = append(response.MissingText, protocol.MissingText{Place: string(loss.Place), Ref: loss.Ref, Start: loss.Start, Words: loss.Words})
+		response.MissingText = append(response.MissingText, protocol.MissingText{
+			Place: string(loss.Place),
+			Ref:   loss.Ref,
+			Start: loss.Start,
+			Words: loss.Words,
+		})
 	}
 	return response
 }
 
 func (h *DocumentHandler) recordUpload(ctx context.Context, hash, name string) {
-	_ = h.Auth.AuditLog.Record(ctx, audit.Entry{Action: protocol.AuditUploaded, Object: hash, Title: name}) // the log tries again, and reports the error
+	// the log tries again, and reports the error
+	_ = h.Auth.AuditLog.Record(ctx, audit.Entry{Action: protocol.AuditUploaded, Object: hash, Title: name})
 }
 
 // receiveUpload stores an uploaded file. A request without an upload ID must contain the whole file. A request with an

@@ -55,13 +55,21 @@ func (h *MeetingHandler) serveVoteView(r httpx.Request) (out protocol.VoteView, 
 	}
 	v := view.Voting
 	out = protocol.VoteView{
-		State: string(v.State), MayVote: view.WhyMayNotVote == "" && v.State == meeting.AcceptingBallots,
-		Mine: view.OwnBallot, Connected: view.ConnectedPeople, Loading: view.LoadingPeople, Result: view.Result, Digest: view.Digest,
+		State:     string(v.State),
+		MayVote:   view.WhyMayNotVote == "" && v.State == meeting.AcceptingBallots,
+		Mine:      view.OwnBallot,
+		Connected: view.ConnectedPeople,
+		Loading:   view.LoadingPeople,
+		Result:    view.Result,
+		Digest:    view.Digest,
 	}
 	if view.CanManage && v.Plan.InAdvance && v.State == meeting.Tallied {
 		out.Choices = v.Choices.Map()
 	}
-	if view.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.AcceptingBallots || v.State == meeting.PollClosed) && h.Ballots != nil {
+	if view.CanManage &&
+		v.Plan.Poll.Mode == poll.Secret &&
+		(v.State == meeting.AcceptingBallots || v.State == meeting.PollClosed) &&
+		h.Ballots != nil {
 		if out.BallotsReceived, err = h.Ballots.Count(r.Context(), voteNameFromURLPath(r)); err != nil {
 			return out, mapBallotBoxError(err)
 		}
@@ -120,8 +128,9 @@ func (h *MeetingHandler) recordParticipation(r httpx.Request) error {
 	cmd := meeting.TakeBallot{Item: meeting.ItemID(r.PathValue("item")), Vote: meeting.VoteID(r.PathValue("vote"))}
 	_, err := httpx.Submit(ctx, h.Registry, r.PathValue("meeting"), engine.Command{
 		// Each attempt uses a new idempotency key. That is safe, because a repeated TakeBallot command changes nothing.
-		Key:   engine.CommandKey{PersonID: r.Caller.ID(), ClientID: "ballot", CommandID: rand.Text()},
-		Actor: meeting.Actor{Person: r.Caller.Person.ID}, Payload: cmd,
+		Key:     engine.CommandKey{PersonID: r.Caller.ID(), ClientID: "ballot", CommandID: rand.Text()},
+		Actor:   meeting.Actor{Person: r.Caller.Person.ID},
+		Payload: cmd,
 	})
 	return err
 }

@@ -75,12 +75,19 @@ func (t *Trail) RecordMailing(ctx context.Context, m mailqueue.Mailing) {
 			names = append(names, cmp.Or(t.Log.NameOf(string(email.Person)), string(email.Person)))
 		}
 	}
-	if len(names) == 0 || t.Log.IsRepeat(audit.RepeatKey{Action: protocol.AuditMailed, Meeting: m.MeetingID, Object: m.ID}, deliveryRepeatWindow) {
+	if len(names) == 0 ||
+		t.Log.IsRepeat(audit.RepeatKey{Action: protocol.AuditMailed, Meeting: m.MeetingID, Object: m.ID}, deliveryRepeatWindow) {
 		return
 	}
 	for _, file := range m.Attachments {
 		hash := sha256.Sum256(file.Data)
-		t.Log.Enqueue(ctx, audit.Entry{Action: protocol.AuditMailed, Object: hex.EncodeToString(hash[:]), Title: file.Name, Meeting: m.MeetingID, Detail: strings.Join(names, ", ")})
+		t.Log.Enqueue(ctx, audit.Entry{
+			Action:  protocol.AuditMailed,
+			Object:  hex.EncodeToString(hash[:]),
+			Title:   file.Name,
+			Meeting: m.MeetingID,
+			Detail:  strings.Join(names, ", "),
+		})
 	}
 }
 
@@ -92,7 +99,14 @@ func (t *Trail) enqueueUnlessRepeated(r *http.Request, action string, f File, wi
 
 func (t *Trail) isRepeat(r *http.Request, action, meeting, object string, window time.Duration) bool {
 	s := audit.SourceOf(r.Context())
-	return t.Log.IsRepeat(audit.RepeatKey{Action: action, Account: s.Account, Device: s.Device.ID, Address: httpx.HostWithoutPort(s.Address), Meeting: meeting, Object: object}, window)
+	return t.Log.IsRepeat(audit.RepeatKey{
+		Action:  action,
+		Account: s.Account,
+		Device:  s.Device.ID,
+		Address: httpx.HostWithoutPort(s.Address),
+		Meeting: meeting,
+		Object:  object,
+	}, window)
 }
 
 // Middleware gives each request an audit.Source, and records the request before the first byte of a successful

@@ -137,8 +137,13 @@ func (a *Authenticator) callerFor(token string, session account.Session) (Caller
 // SetSessionCookie stores the session token in an HttpOnly cookie.
 func SetSessionCookie(w http.ResponseWriter, r *http.Request, value string, expires time.Time) {
 	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure is set on every TLS connection
-		Name: SessionCookieName(r), Value: value, Path: "/", Expires: expires,
-		Secure: !IsPlainHTTP(r), HttpOnly: true, SameSite: http.SameSiteStrictMode,
+		Name:     SessionCookieName(r),
+		Value:    value,
+		Path:     "/",
+		Expires:  expires,
+		Secure:   !IsPlainHTTP(r),
+		HttpOnly: true,
+		SameSite: http.SameSiteStrictMode,
 	})
 }
 
@@ -156,7 +161,13 @@ func (a *Authenticator) LogSignOut(r *http.Request, caller Caller) {
 	if caller.Person.ID == "" {
 		return // a wiped device: its session had already ended
 	}
-	record := protocol.SignInRecord{What: protocol.SignedOut, Person: caller.ID(), Name: caller.Person.Name, Device: caller.Session.Device, Unencrypted: IsPlainHTTP(r)}
+	record := protocol.SignInRecord{
+		What:        protocol.SignedOut,
+		Person:      caller.ID(),
+		Name:        caller.Person.Name,
+		Device:      caller.Session.Device,
+		Unencrypted: IsPlainHTTP(r),
+	}
 	if err := a.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr); err != nil {
 		a.Log.Error("cannot write a sign-out to the sign-in log", "err", err)
 	}
@@ -180,7 +191,13 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 		return Caller{}, err
 	}
 	for _, what := range signInActions(result) {
-		record := protocol.SignInRecord{What: what, Person: req.Person, Name: caller.Person.Name, Device: session.Device, Unencrypted: IsPlainHTTP(r)}
+		record := protocol.SignInRecord{
+			What:        what,
+			Person:      req.Person,
+			Name:        caller.Person.Name,
+			Device:      session.Device,
+			Unencrypted: IsPlainHTTP(r),
+		}
 		if err := a.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr); err != nil {
 			return Caller{}, errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
 		}

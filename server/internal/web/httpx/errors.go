@@ -49,10 +49,16 @@ var (
 	ErrCrossOrigin    = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "cross-origin request")
 	errSignInRequired = NewError(http.StatusUnauthorized, protocol.CodeSignInRequired, "")
 	// errPersonRemoved tells the device of a removed person to wipe the room's data.
-	errPersonRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.RemovedFromRoom, Wipe: protocol.WipeModeKeepUnsentCommands}}
+	errPersonRemoved = &Error{
+		http.StatusUnauthorized,
+		protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.RemovedFromRoom, Wipe: protocol.WipeModeKeepUnsentCommands},
+	}
 	// errSessionOfLockedAccount does the same for a locked account. errAccountLocked refuses its sign-in.
-	errSessionOfLockedAccount = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.CodeAccountLocked, Wipe: protocol.WipeModeKeepUnsentCommands}}
-	errAccountLocked          = NewError(http.StatusUnauthorized, protocol.CodeAccountLocked, "")
+	errSessionOfLockedAccount = &Error{
+		http.StatusUnauthorized,
+		protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.CodeAccountLocked, Wipe: protocol.WipeModeKeepUnsentCommands},
+	}
+	errAccountLocked = NewError(http.StatusUnauthorized, protocol.CodeAccountLocked, "")
 	// ErrSocketTicketUnavailable means that the one-time ticket for opening a WebSocket is unknown or expired. This
 	// does not mean that the client's session has ended: a server pause or restart also invalidates tickets.
 	ErrSocketTicketUnavailable = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")
@@ -200,14 +206,16 @@ func mapAccountError(err error) *Error {
 // error code can use the status instead.
 func HTTPStatusForCode(code string) int {
 	switch code {
-	case protocol.CodeNotAllowed, protocol.CodeAPIOwnerNotAllowed, protocol.CodeAccountProtected, protocol.CodeConfidential, protocol.CodeHandlingNotConfirmed, protocol.CodeRecalled,
+	case protocol.CodeNotAllowed, protocol.CodeAPIOwnerNotAllowed, protocol.CodeAccountProtected,
+		protocol.CodeConfidential, protocol.CodeHandlingNotConfirmed, protocol.CodeRecalled,
 		string(meeting.ConfidentialElsewhere), string(meeting.NeedsIndependentLAN):
 		return http.StatusForbidden
 	case protocol.CodeNotFound, string(document.CodeNotFound), string(document.CodeNoSuchPage):
 		return http.StatusNotFound
 	case protocol.CodeInvalid, string(document.CodeBadRequest), string(meeting.UnknownKind):
 		return http.StatusBadRequest
-	case string(meeting.IDAlreadyUsed), string(meeting.BadState), string(meeting.InUse), protocol.CodeIdempotencyConflict, string(meeting.ClockInDoubt):
+	case string(meeting.IDAlreadyUsed), string(meeting.BadState), string(meeting.InUse),
+		protocol.CodeIdempotencyConflict, string(meeting.ClockInDoubt):
 		return http.StatusConflict
 	case string(document.CodeErased):
 		return http.StatusGone

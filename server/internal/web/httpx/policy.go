@@ -102,9 +102,11 @@ func (a *Authenticator) signInRules(ctx context.Context, room roster.State, req 
 		policy = security.Level2.Policy()
 	}
 	return account.SignInRules{
-		OwnSecret:    policy.ChangeAtFirstSignIn && p.Kind != roster.KindProjector,
-		SecondFactor: policy.AdminSecondFactor && p.Admin, PasswordLifetime: policy.AdminPasswordLifetime,
-		Issuer: cmp.Or(room.Name, "phonghop"), AccountName: p.Name,
+		OwnSecret:        policy.ChangeAtFirstSignIn && p.Kind != roster.KindProjector,
+		SecondFactor:     policy.AdminSecondFactor && p.Admin,
+		PasswordLifetime: policy.AdminPasswordLifetime,
+		Issuer:           cmp.Or(room.Name, "phonghop"),
+		AccountName:      p.Name,
 		Admit: func(mayApproveDevice bool) error {
 			switch {
 			case !exists:
@@ -134,11 +136,17 @@ func (a *Authenticator) requireApproval(ctx context.Context, d deviceapproval.De
 
 func deviceOf(req protocol.SignInRequest) deviceapproval.Device {
 	name, _ := text.CleanLine(req.Device.Name, 0, account.MaxDeviceNameRunes)
-	return deviceapproval.Device{ID: req.Device.ID, KeyDigest: account.DeviceKeyDigest(req.DeviceKey), Name: name, Person: req.Person}
+	return deviceapproval.Device{
+		ID:        req.Device.ID,
+		KeyDigest: account.DeviceKeyDigest(req.DeviceKey),
+		Name:      name,
+		Person:    req.Person,
+	}
 }
 
 // isRefusedStep reports whether a sign-in was refused after a correct PIN. A request for another field is no refusal.
 func isRefusedStep(err error) bool {
 	var step *account.StepError
-	return errors.As(err, &step) && slices.Contains([]string{protocol.CodeWrongTOTP, protocol.CodeDevicePending, protocol.CodeOfficeAccountRequired}, step.Code)
+	return errors.As(err, &step) &&
+		slices.Contains([]string{protocol.CodeWrongTOTP, protocol.CodeDevicePending, protocol.CodeOfficeAccountRequired}, step.Code)
 }

@@ -49,7 +49,8 @@ func TestAllowlistDecidesContentAndName(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir := dirWithAllowlist(t, fmt.Sprintf("%X *dist/phonghop-1.0.exe\r\n%x  phonghop-server-setup.exe\n", sha256.Sum256([]byte("MZ client")), sha256.Sum256([]byte("MZ server"))))
+	dir := dirWithAllowlist(t, fmt.Sprintf("%X *dist/phonghop-1.0.exe\r\n%x  phonghop-server-setup.exe\n",
+		sha256.Sum256([]byte("MZ client")), sha256.Sum256([]byte("MZ server"))))
 	for content, dataDir := range map[string]string{"MZ other": dir, "MZ server": dir, "MZ client": t.TempDir()} {
 		_, err := NewStore(kv, blobs, dataDir).Put(t.Context(), "phonghop-1.0.exe", strings.NewReader(content), "admin", time.Now())
 		if !errors.Is(err, ErrNotAllowed) {

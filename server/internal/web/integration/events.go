@@ -81,7 +81,10 @@ func (s *EventSource) replay(ctx context.Context, id string) (out []webhook.Even
 			}
 		}
 		// The time is part of the ID, because a step that is repeated after a restore is a new event.
-		out = append(out, s.encode(digest(fmt.Sprintln(s.RoomID, id, event.Type, event.subject, event.Timestamp.UnixMilli())), event.WebhookEvent))
+		out = append(out, s.encode(
+			digest(fmt.Sprintln(s.RoomID, id, event.Type, event.subject, event.Timestamp.UnixMilli())),
+			event.WebhookEvent,
+		))
 	}
 	return out, nil
 }

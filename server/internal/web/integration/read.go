@@ -69,8 +69,16 @@ func visiblePart(caller apikey.Caller, id string, all meeting.State) (visibleMee
 	if !maySee(caller, id, all.Phase) || all.Purpose != meeting.ForMeeting {
 		return visibleMeeting{}, notFound("meeting")
 	}
-	out := meeting.State{Description: all.Description, Phase: all.Phase, Discarded: all.Discarded, Cancelled: all.Cancelled, People: all.People,
-		Official: all.Official, Items: map[meeting.ItemID]meeting.AgendaItem{}, Contents: map[meeting.ItemID]meeting.Content{}}
+	out := meeting.State{
+		Description: all.Description,
+		Phase:       all.Phase,
+		Discarded:   all.Discarded,
+		Cancelled:   all.Cancelled,
+		People:      all.People,
+		Official:    all.Official,
+		Items:       map[meeting.ItemID]meeting.AgendaItem{},
+		Contents:    map[meeting.ItemID]meeting.Content{},
+	}
 	for _, item := range all.Agenda {
 		if !all.Items[item].Restricted {
 			out.Agenda = append(out.Agenda, item)
@@ -91,15 +99,36 @@ func meetingFromSummary(m protocol.MeetingSummary) Meeting {
 	case m.Phase == string(meeting.Open), m.Phase == string(meeting.Paused):
 		status = statusInSession
 	}
-	return Meeting{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Status: status, StartsAt: m.Starts, EndsAt: m.Ends,
-		HostUnit: string(m.HostUnit), Body: string(m.Body), UpdatedAt: m.Changed}
+	return Meeting{
+		ID:        m.ID,
+		Title:     m.Title,
+		Kind:      m.Kind,
+		Place:     m.Place,
+		Status:    status,
+		StartsAt:  m.Starts,
+		EndsAt:    m.Ends,
+		HostUnit:  string(m.HostUnit),
+		Body:      string(m.Body),
+		UpdatedAt: m.Changed,
+	}
 }
 
 const statusInSession = "in_session"
 
 func meetingFromState(id string, s meeting.State) Meeting {
-	return meetingFromSummary(protocol.MeetingSummary{ID: id, Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Phase: string(s.Phase),
-		Discarded: s.Discarded.Reason, Cancelled: s.Cancelled.Reason, Starts: s.Starts, Ends: s.Ends, HostUnit: s.HostUnit, Body: s.Body})
+	return meetingFromSummary(protocol.MeetingSummary{
+		ID:        id,
+		Title:     s.Title,
+		Kind:      s.Description.Kind,
+		Place:     s.Place,
+		Phase:     string(s.Phase),
+		Discarded: s.Discarded.Reason,
+		Cancelled: s.Cancelled.Reason,
+		Starts:    s.Starts,
+		Ends:      s.Ends,
+		HostUnit:  s.HostUnit,
+		Body:      s.Body,
+	})
 }
 
 func isUpcoming(m protocol.MeetingSummary, now time.Time) bool {
@@ -115,14 +144,22 @@ func (s *Service) ListMeetings(_ context.Context, caller apikey.Caller, q Meetin
 	if q.UnitRole != "" && q.Unit == "" {
 		return out, invalid("unit")
 	}
-	filter := engine.MeetingFilter{After: q.From, Before: q.Until, Person: q.Person, UnitID: org.UnitID(q.Unit), UnitRole: protocol.UnitRole(q.UnitRole), Body: org.BodyID(q.Body)}
+	filter := engine.MeetingFilter{
+		After:    q.From,
+		Before:   q.Until,
+		Person:   q.Person,
+		UnitID:   org.UnitID(q.Unit),
+		UnitRole: protocol.UnitRole(q.UnitRole),
+		Body:     org.BodyID(q.Body),
+	}
 	now := s.Registry.Now()
 	out.Meetings, out.NextPage, err = pagination[protocol.UnitMeeting, Meeting]{
 		sortKey:    func(m protocol.UnitMeeting) string { return m.Starts.UTC().Format(sortableTime) + m.ID },
 		descending: q.When != "upcoming",
 		convert: func(m protocol.UnitMeeting) (Meeting, bool, error) {
 			entry := meetingFromSummary(m.MeetingSummary)
-			matches := (q.Status == "" || q.Status == entry.Status) && (q.When == "" || isUpcoming(m.MeetingSummary, now) == (q.When == "upcoming"))
+			matches := (q.Status == "" || q.Status == entry.Status) &&
+				(q.When == "" || isUpcoming(m.MeetingSummary, now) == (q.When == "upcoming"))
 			return entry, matches && !entry.UpdatedAt.Before(q.UpdatedSince) && maySee(caller, m.ID, meeting.Phase(m.Phase)), nil
 		},
 	}.page(s.Registry.FindMeetings("", filter), q.PageQuery)
@@ -160,8 +197,17 @@ func (s *Service) Meeting(ctx context.Context, caller apikey.Caller, id string) 
 func (m visibleMeeting) agendaItem(id meeting.ItemID) AgendaItem {
 	item := m.Items[id]
 	details := m.ItemDetails(id)
-	return AgendaItem{ID: string(id), Number: m.itemNumbers[id], Parent: string(m.Items[item.Parent].ID), // empty for a restricted parent
-		Kind: string(item.Kind), Title: details.Title, Unit: details.Unit, Reporter: string(details.Reporter), Minutes: item.Minutes, Status: string(item.State)}
+	return AgendaItem{
+		ID:       string(id),
+		Number:   m.itemNumbers[id],
+		Parent:   string(m.Items[item.Parent].ID), // empty for a restricted parent
+		Kind:     string(item.Kind),
+		Title:    details.Title,
+		Unit:     details.Unit,
+		Reporter: string(details.Reporter),
+		Minutes:  item.Minutes,
+		Status:   string(item.State),
+	}
 }
 
 func filePath(meetingID, hash string) string {
@@ -170,8 +216,15 @@ func filePath(meetingID, hash string) string {
 
 func (m visibleMeeting) document(item meeting.ItemID, d meeting.Document) Document {
 	v := d.LatestVersion()
-	return Document{ID: string(d.ID), Item: string(item), Title: d.Title, Kind: d.Kind, Version: v.Number, UploadedAt: v.At,
-		File: File{Name: v.Name, SHA256: v.Hash, Pages: v.Pages, Bytes: v.Bytes, Path: filePath(m.id, v.Hash)}}
+	return Document{
+		ID:         string(d.ID),
+		Item:       string(item),
+		Title:      d.Title,
+		Kind:       d.Kind,
+		Version:    v.Number,
+		UploadedAt: v.At,
+		File:       File{Name: v.Name, SHA256: v.Hash, Pages: v.Pages, Bytes: v.Bytes, Path: filePath(m.id, v.Hash)},
+	}
 }
 
 // isConfidential reports whether a document has handling rules, or its latest file has them in another document.
@@ -191,9 +244,23 @@ func issuedDocuments(id string, s meeting.State) []IssuedDocument {
 			}
 			v := meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: d.Kind, Key: d.Key}, Version: version}
 			f := version.LatestFile()
-			out = append(out, IssuedDocument{Kind: string(d.Kind), Key: d.Key, Version: version.Version, Title: s.OfficialTitle(v), Number: v.NumberText(), Date: v.Number.Date,
-				IssuedAt: v.Issued.At, Replaced: version.Version != inForce.Version,
-				File: File{Name: protocol.OfficialFileName(s, v), SHA256: f.Hash, Pages: f.Pages, Bytes: f.Bytes, Path: filePath(id, f.Hash)}})
+			out = append(out, IssuedDocument{
+				Kind:     string(d.Kind),
+				Key:      d.Key,
+				Version:  version.Version,
+				Title:    s.OfficialTitle(v),
+				Number:   v.NumberText(),
+				Date:     v.Number.Date,
+				IssuedAt: v.Issued.At,
+				Replaced: version.Version != inForce.Version,
+				File: File{
+					Name:   protocol.OfficialFileName(s, v),
+					SHA256: f.Hash,
+					Pages:  f.Pages,
+					Bytes:  f.Bytes,
+					Path:   filePath(id, f.Hash),
+				},
+			})
 		}
 	}
 	return out
@@ -263,12 +330,31 @@ func (s *Service) vote(content meeting.Content, v meeting.Voting) Vote {
 	p := v.Plan.Poll
 	r := v.Result
 	matter := content.MatterOf(v)
-	out := Vote{ID: string(v.ID), Question: v.Plan.Question, Secret: p.Mode == poll.Secret, ClosedAt: v.Closed, Verdict: verdictName(r.Verdict),
-		Kind: string(v.Plan.Kind), Matter: string(matter.ID), MatterVerdict: verdictName(matter.Verdict),
-		Document: string(v.Plan.About.Document), Version: v.TextVersion, Replaced: !matter.Counts(v.ID), AnnulmentReason: v.Reason,
-		Summary: v.VerdictSentence(r).Render(s.Translate), Voters: r.Voters, Cast: r.Cast, Options: []VoteOption{}}
+	out := Vote{
+		ID:              string(v.ID),
+		Question:        v.Plan.Question,
+		Secret:          p.Mode == poll.Secret,
+		ClosedAt:        v.Closed,
+		Verdict:         verdictName(r.Verdict),
+		Kind:            string(v.Plan.Kind),
+		Matter:          string(matter.ID),
+		MatterVerdict:   verdictName(matter.Verdict),
+		Document:        string(v.Plan.About.Document),
+		Version:         v.TextVersion,
+		Replaced:        !matter.Counts(v.ID),
+		AnnulmentReason: v.Reason,
+		Summary:         v.VerdictSentence(r).Render(s.Translate),
+		Voters:          r.Voters,
+		Cast:            r.Cast,
+		Options:         []VoteOption{},
+	}
 	for i, result := range r.Options[:min(len(r.Options), len(p.Options))] {
-		option := VoteOption{Label: p.Options[i].LabelPhrase().Render(s.Translate), Count: result.Count, Won: result.Won, Grades: map[string]int{}}
+		option := VoteOption{
+			Label:  p.Options[i].LabelPhrase().Render(s.Translate),
+			Count:  result.Count,
+			Won:    result.Won,
+			Grades: map[string]int{},
+		}
 		for g, count := range result.Grades[:min(len(result.Grades), len(p.Grades))] {
 			option.Grades[p.Grades[g].LabelPhrase().Render(s.Translate)] = count
 		}
@@ -284,7 +370,13 @@ func verdictName(v poll.Verdict) string {
 	return string(v)
 }
 
-var taskStatusByState = map[task.State]string{task.Open: "assigned", task.Accepted: "accepted", task.Submitted: "submitted", task.Confirmed: "confirmed", task.Withdrawn: "withdrawn"}
+var taskStatusByState = map[task.State]string{
+	task.Open:      "assigned",
+	task.Accepted:  "accepted",
+	task.Submitted: "submitted",
+	task.Confirmed: "confirmed",
+	task.Withdrawn: "withdrawn",
+}
 
 // ListTasks returns a page of the tasks that were assigned at meetings, ordered by ID. It leaves out subtasks, and
 // tasks from restricted items.
@@ -301,7 +393,10 @@ func (s *Service) ListTasks(ctx context.Context, caller apikey.Caller, q TaskQue
 				return Task{}, false, fmt.Errorf("decode task %s: %w", row.TaskID, err)
 			}
 			entry := taskResource(t)
-			if t.Parent != "" || t.UpdatedAt.Before(q.UpdatedSince) || cmp.Or(q.Status, entry.Status) != entry.Status || cmp.Or(q.Assignee, entry.Assignee.ID) != entry.Assignee.ID {
+			if t.Parent != "" ||
+				t.UpdatedAt.Before(q.UpdatedSince) ||
+				cmp.Or(q.Status, entry.Status) != entry.Status ||
+				cmp.Or(q.Assignee, entry.Assignee.ID) != entry.Assignee.ID {
 				return entry, false, nil
 			}
 			visible, err := s.maySeeTaskSource(ctx, caller, t.Source)
@@ -323,8 +418,19 @@ func (s *Service) maySeeTaskSource(ctx context.Context, caller apikey.Caller, so
 
 func taskResource(t task.Task) Task {
 	person := func(p task.Party) Person { return Person{string(p.Person), p.Name, p.Position, p.Unit} }
-	out := Task{ID: string(t.ID), Meeting: t.Source.Meeting, Item: string(t.Source.Item), Description: t.Description, Assigner: person(t.Assigner),
-		Assignee: person(t.Assignee), Helpers: []Person{}, Due: t.Due, Status: taskStatusByState[t.State], AssignedAt: t.AssignedAt, UpdatedAt: t.UpdatedAt}
+	out := Task{
+		ID:          string(t.ID),
+		Meeting:     t.Source.Meeting,
+		Item:        string(t.Source.Item),
+		Description: t.Description,
+		Assigner:    person(t.Assigner),
+		Assignee:    person(t.Assignee),
+		Helpers:     []Person{},
+		Due:         t.Due,
+		Status:      taskStatusByState[t.State],
+		AssignedAt:  t.AssignedAt,
+		UpdatedAt:   t.UpdatedAt,
+	}
 	for _, helper := range t.Helpers {
 		out.Helpers = append(out.Helpers, person(helper))
 	}

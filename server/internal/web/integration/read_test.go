@@ -45,14 +45,29 @@ func TestListingTasksStartsNoActor(t *testing.T) {
 	}
 	s := open()
 	caller := apikey.Caller{Owner: secretary}
-	must(s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetPerson{Person: roster.Person{ID: secretary, Kind: roster.KindPerson, Name: "Vân", Admin: true}}))
-	for _, c := range []meeting.Command{meeting.Create{Description: meeting.Description{Title: "Họp"}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: secretary, Roles: []meeting.Role{meeting.Secretary, meeting.Chair}}},
-		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}}, meeting.Publish{}, meeting.OpenSitting{}} {
+	must(s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetPerson{
+		Person: roster.Person{ID: secretary, Kind: roster.KindPerson, Name: "Vân", Admin: true},
+	}))
+	for _, c := range []meeting.Command{
+		meeting.Create{Description: meeting.Description{Title: "Họp"}},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{Person: secretary, Roles: []meeting.Role{meeting.Secretary, meeting.Chair}},
+		},
+		meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}},
+		meeting.Publish{},
+		meeting.OpenSitting{},
+	} {
 		must(s.execute(ctx, caller, "m", c))
 	}
-	_, err := s.Registry.Tasks().Do(ctx, engine.TaskCommand{Key: engine.CommandKey{PersonID: secretary, ClientID: "test", CommandID: rand.Text()},
-		Payload: task.Assign{Ref: task.Ref{Task: "t"}, Description: "Việc", Assignee: task.Party{Person: secretary}, Source: task.Source{Meeting: "m", Item: "i"}}})
+	_, err := s.Registry.Tasks().Do(ctx, engine.TaskCommand{
+		Key: engine.CommandKey{PersonID: secretary, ClientID: "test", CommandID: rand.Text()},
+		Payload: task.Assign{
+			Ref:         task.Ref{Task: "t"},
+			Description: "Việc",
+			Assignee:    task.Party{Person: secretary},
+			Source:      task.Source{Meeting: "m", Item: "i"},
+		},
+	})
 	must(err)
 	s.Registry.Close()
 

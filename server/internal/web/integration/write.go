@@ -55,7 +55,12 @@ type step struct {
 //
 // The meeting's ID depends only on the account and the idempotency key. Repeating a request therefore completes a
 // meeting that was interrupted, and otherwise changes nothing; created is then false.
-func (s *Service) CreateMeeting(ctx context.Context, caller apikey.Caller, idempotencyKey string, request NewMeeting) (id string, created bool, err error) {
+func (s *Service) CreateMeeting(
+	ctx context.Context,
+	caller apikey.Caller,
+	idempotencyKey string,
+	request NewMeeting,
+) (id string, created bool, err error) {
 	if idempotencyKey == "" || len(idempotencyKey) > MaxIdempotencyKey {
 		return "", false, invalid(IdempotencyKeyHeader)
 	}
@@ -66,7 +71,12 @@ func (s *Service) CreateMeeting(ctx context.Context, caller apikey.Caller, idemp
 		return "", false, invalid("starts_at, ends_at")
 	}
 	id = meetingIDPrefix(caller) + digest(idempotencyKey)[:24]
-	record := kvstore.File{Name: requestPrefix + id, Title: digest(string(canonical)), By: string(caller.Owner), At: s.Registry.Now()}
+	record := kvstore.File{
+		Name:  requestPrefix + id,
+		Title: digest(string(canonical)),
+		By:    string(caller.Owner),
+		At:    s.Registry.Now(),
+	}
 
 	s.createMu.Lock()
 	defer s.createMu.Unlock()
@@ -144,7 +154,12 @@ func (s *Service) plan(caller apikey.Caller, request NewMeeting) ([]step, error)
 	}
 	var state meeting.State
 	for _, st := range steps {
-		events, err := meeting.Decide(state, meeting.Actor{Person: owner.ID, IsRoomSecretary: true, Roster: room}, st.command, s.Registry.Now())
+		events, err := meeting.Decide(
+			state,
+			meeting.Actor{Person: owner.ID, IsRoomSecretary: true, Roster: room},
+			st.command,
+			s.Registry.Now(),
+		)
 		if err != nil {
 			return nil, st.describeRefusal(err)
 		}
@@ -156,9 +171,18 @@ func (s *Service) plan(caller apikey.Caller, request NewMeeting) ([]step, error)
 }
 
 func stepsFor(request NewMeeting, owner roster.Person, room roster.State) ([]step, error) {
-	create := meeting.Create{Creator: meeting.Participant{Name: owner.Name},
-		Description: meeting.Description{Title: request.Title, Kind: request.Kind, Place: request.Place, Starts: request.StartsAt, Ends: request.EndsAt,
-			HostUnit: org.UnitID(request.HostUnit), Body: org.BodyID(request.Body)}}
+	create := meeting.Create{
+		Creator: meeting.Participant{Name: owner.Name},
+		Description: meeting.Description{
+			Title:    request.Title,
+			Kind:     request.Kind,
+			Place:    request.Place,
+			Starts:   request.StartsAt,
+			Ends:     request.EndsAt,
+			HostUnit: org.UnitID(request.HostUnit),
+			Body:     org.BodyID(request.Body),
+		},
+	}
 	steps := []step{{"", create}}
 	seen := map[string]bool{}
 	for i, p := range request.Participants {
@@ -189,9 +213,13 @@ func stepsFor(request NewMeeting, owner roster.Person, room roster.State) ([]ste
 			return nil, invalid(field + ".id")
 		}
 		seen[item.ID] = true
-		steps = append(steps, step{field, meeting.AddItem{ID: meeting.ItemID(item.ID), Parent: meeting.ItemID(item.Parent), Minutes: item.Minutes,
+		steps = append(steps, step{field, meeting.AddItem{
+			ID:      meeting.ItemID(item.ID),
+			Parent:  meeting.ItemID(item.Parent),
+			Minutes: item.Minutes,
 			Type:    cmp.Or(meeting.ItemKind(item.Kind), meeting.ItemReport),
-			Details: meeting.ItemDetails{Title: item.Title, Unit: item.Unit, Reporter: meeting.PersonID(item.Reporter)}}})
+			Details: meeting.ItemDetails{Title: item.Title, Unit: item.Unit, Reporter: meeting.PersonID(item.Reporter)},
+		}})
 	}
 	return steps, nil
 }
@@ -201,8 +229,10 @@ func stepsFor(request NewMeeting, owner roster.Person, room roster.State) ([]ste
 func (s *Service) execute(ctx context.Context, caller apikey.Caller, meetingID string, c meeting.Command) error {
 	results := make(chan engine.CommandResult, 1)
 	err := s.Registry.Submit(ctx, meetingID, engine.Command{
-		Key:   engine.CommandKey{PersonID: string(caller.Owner), ClientID: "api-" + caller.KeyID, CommandID: rand.Text()},
-		Actor: meeting.Actor{Person: caller.Owner}, Payload: c, OnResult: func(r engine.CommandResult) { results <- r },
+		Key:      engine.CommandKey{PersonID: string(caller.Owner), ClientID: "api-" + caller.KeyID, CommandID: rand.Text()},
+		Actor:    meeting.Actor{Person: caller.Owner},
+		Payload:  c,
+		OnResult: func(r engine.CommandResult) { results <- r },
 	})
 	if err != nil {
 		return err
@@ -253,7 +283,13 @@ func (s *Service) uploadTarget(ctx context.Context, caller apikey.Caller, ref Do
 // PutDocument adds a stored file as a new document, or as a new version of an existing one. The owner must be recorded
 // as the file's uploader. If the document has or had this file, nothing changes and created is false, so a late retry
 // never undoes a newer version.
-func (s *Service) PutDocument(ctx context.Context, caller apikey.Caller, ref DocumentRef, q UploadQuery, hash string) (out Document, created bool, err error) {
+func (s *Service) PutDocument(
+	ctx context.Context,
+	caller apikey.Caller,
+	ref DocumentRef,
+	q UploadQuery,
+	hash string,
+) (out Document, created bool, err error) {
 	m, err := s.uploadTarget(ctx, caller, ref)
 	if err != nil {
 		return out, false, err
@@ -262,7 +298,14 @@ func (s *Service) PutDocument(ctx context.Context, caller apikey.Caller, ref Doc
 	if slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == hash }) {
 		return m.document(ref.Item, d), false, nil
 	}
-	var c meeting.Command = meeting.AttachDocument{Item: ref.Item, Document: ref.Document, Title: q.Title, Type: q.Kind, Hash: hash, Name: q.Name}
+	var c meeting.Command = meeting.AttachDocument{
+		Item:     ref.Item,
+		Document: ref.Document,
+		Title:    q.Title,
+		Type:     q.Kind,
+		Hash:     hash,
+		Name:     q.Name,
+	}
 	if exists {
 		c = meeting.ReplaceDocument{Item: ref.Item, Document: ref.Document, Hash: hash, Name: q.Name}
 	}

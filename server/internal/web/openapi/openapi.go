@@ -45,7 +45,8 @@ func newDocument(routes []httpx.Route) *huma.OpenAPI {
 	registry.RegisterTypeAlias(reflect.TypeFor[meeting.PersonSet](), reflect.TypeFor[[]string]())
 	registry.RegisterTypeAlias(reflect.TypeFor[meeting.PersonMap[poll.Ballot]](), reflect.TypeFor[map[string]poll.Ballot]())
 	doc := &huma.OpenAPI{
-		OpenAPI: "3.1.0", Info: &huma.Info{Title: "phonghop", Version: "1", Description: introduction},
+		OpenAPI: "3.1.0",
+		Info:    &huma.Info{Title: "phonghop", Version: "1", Description: introduction},
 		Components: &huma.Components{Schemas: registry, SecuritySchemes: map[string]*huma.SecurityScheme{
 			"apiKey": {Type: "http", Scheme: "bearer", Description: "The key of a service account. It starts with phk_."},
 		}},
@@ -53,13 +54,20 @@ func newDocument(routes []httpx.Route) *huma.OpenAPI {
 	for _, r := range routes {
 		op := operation(r, registry)
 		if r.Scope == "" && !r.Public {
-			doc.Components.SecuritySchemes["session"] = &huma.SecurityScheme{Type: "http", Scheme: "bearer", Description: "The token from POST /v1/sessions. Browsers send it as a cookie."}
+			doc.Components.SecuritySchemes["session"] = &huma.SecurityScheme{
+				Type:        "http",
+				Scheme:      "bearer",
+				Description: "The token from POST /v1/sessions. Browsers send it as a cookie.",
+			}
 			op.Security = []map[string][]string{{"session": {}}}
 		}
 		doc.AddOperation(op)
 	}
 	doc.Webhooks = map[string]*huma.PathItem{"event": {Post: &huma.Operation{
-		OperationID: "receiveEvent", Summary: "Receive an event", Tags: []string{integrationTag}, Parameters: parameters(registry, webhookHeaders{}),
+		OperationID: "receiveEvent",
+		Summary:     "Receive an event",
+		Tags:        []string{integrationTag},
+		Parameters:  parameters(registry, webhookHeaders{}),
 		Description: "Follows the Standard Webhooks specification. A message is retried for 7 days, and may arrive twice or out of order.",
 		RequestBody: &huma.RequestBody{Required: true, Content: content(registry, reflect.TypeFor[integration.WebhookEvent](), "")},
 		Responses:   map[string]*huma.Response{"2XX": {Description: "The receiver has stored the event."}},
@@ -106,10 +114,21 @@ var (
 
 func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
 	method, urlPath, _ := strings.Cut(strings.TrimSuffix(r.Template.Pattern(), "{$}"), " ")
-	op := &huma.Operation{Method: method, Path: urlPath, Summary: r.Summary, Description: r.Description, Tags: []string{deviceTag},
-		OperationID: cmp.Or(r.ID, strings.ToLower(strings.Join(word.FindAllString(r.Template.Pattern(), -1), "-")))}
+	op := &huma.Operation{
+		Method:      method,
+		Path:        urlPath,
+		Summary:     r.Summary,
+		Description: r.Description,
+		Tags:        []string{deviceTag},
+		OperationID: cmp.Or(r.ID, strings.ToLower(strings.Join(word.FindAllString(r.Template.Pattern(), -1), "-"))),
+	}
 	for _, match := range pathParameter.FindAllStringSubmatch(urlPath, -1) {
-		op.Parameters = append(op.Parameters, &huma.Param{Name: match[1], In: "path", Required: true, Schema: &huma.Schema{Type: huma.TypeString}})
+		op.Parameters = append(op.Parameters, &huma.Param{
+			Name:     match[1],
+			In:       "path",
+			Required: true,
+			Schema:   &huma.Schema{Type: huma.TypeString},
+		})
 	}
 	for _, name := range r.Template.QueryNames() {
 		op.Parameters = append(op.Parameters, &huma.Param{Name: name, In: "query", Schema: &huma.Schema{Type: huma.TypeString}})
@@ -128,7 +147,10 @@ func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
 		"default":            {Description: "An error. Programs should test its code.", Content: failure},
 	}
 	if status == http.StatusSeeOther {
-		op.Responses["200"] = &huma.Response{Description: "A form, if the user must sign in or correct the input.", Content: content(registry, nil, "html")}
+		op.Responses["200"] = &huma.Response{
+			Description: "A form, if the user must sign in or correct the input.",
+			Content:     content(registry, nil, "html"),
+		}
 	}
 	if r.Body != nil || r.Consumes != "" {
 		op.RequestBody = &huma.RequestBody{Required: true, Content: content(registry, r.Body, r.Consumes)}
@@ -147,7 +169,12 @@ func parameters(registry huma.Registry, params any) (out []*huma.Param) {
 	for _, field := range reflect.VisibleFields(reflect.TypeOf(params)) {
 		for _, in := range []string{"query", "header"} {
 			if name := field.Tag.Get(in); name != "" {
-				p := &huma.Param{Name: name, In: in, Required: field.Tag.Get("required") != "", Schema: huma.SchemaFromField(registry, field, "")}
+				p := &huma.Param{
+					Name:     name,
+					In:       in,
+					Required: field.Tag.Get("required") != "",
+					Schema:   huma.SchemaFromField(registry, field, ""),
+				}
 				p.Description = p.Schema.Description
 				p.Schema.Description = ""
 				out = append(out, p)

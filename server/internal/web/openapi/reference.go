@@ -29,7 +29,10 @@ func serveReference(router *httpx.Router) http.HandlerFunc {
 	page := serve("html", func() ([]byte, error) { return referencePage(router.Routes()) })
 	return func(w http.ResponseWriter, r *http.Request) {
 		sum := sha256.Sum256([]byte(referenceStyle))
-		w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'; frame-ancestors 'none'; base-uri 'none'")
+		w.Header().Set(
+			"Content-Security-Policy",
+			"default-src 'none'; style-src 'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'; frame-ancestors 'none'; base-uri 'none'",
+		)
 		page(w, r)
 	}
 }
@@ -37,9 +40,12 @@ func serveReference(router *httpx.Router) http.HandlerFunc {
 func referencePage(routes []httpx.Route) ([]byte, error) {
 	page, err := template.New("reference").Funcs(template.FuncMap{
 		"schemaName": func(s *huma.Schema) string { return strings.TrimPrefix(s.Ref, schemaPrefix) },
-		"mapValues":  func(s *huma.Schema) *huma.Schema { values, _ := s.AdditionalProperties.(*huma.Schema); return values },
-		"contains":   slices.Contains[[]string],
-		"limits":     describeLimits,
+		"mapValues": func(s *huma.Schema) *huma.Schema {
+			values, _ := s.AdditionalProperties.(*huma.Schema)
+			return values
+		},
+		"contains": slices.Contains[[]string],
+		"limits":   describeLimits,
 	}).Parse(referenceTemplate)
 	if err != nil {
 		return nil, err

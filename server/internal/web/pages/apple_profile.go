@@ -16,7 +16,8 @@ import (
 
 // appleProfileTemplate is an Apple configuration profile that installs the room's CA. It is unsigned, because the
 // device trusts no signer yet.
-var appleProfileTemplate = template.Must(template.New("profile").Funcs(template.FuncMap{"x": escapeXML}).Parse(`<?xml version="1.0" encoding="UTF-8"?>
+var appleProfileTemplate = template.Must(
+	template.New("profile").Funcs(template.FuncMap{"x": escapeXML}).Parse(`<?xml version="1.0" encoding="UTF-8"?>
 <!DOCTYPE plist PUBLIC "-//Apple//DTD PLIST 1.0//EN" "http://www.apple.com/DTDs/PropertyList-1.0.dtd">
 <plist version="1.0"><dict>
 <key>PayloadType</key><string>Configuration</string>
@@ -36,7 +37,8 @@ var appleProfileTemplate = template.Must(template.New("profile").Funcs(template.
 <key>PayloadContent</key><data>{{.Certificate}}</data>
 </dict></array>
 </dict></plist>
-`))
+`),
+)
 
 type appleProfileData struct{ Name, Description, Code, fingerprint, Certificate string }
 
@@ -68,7 +70,11 @@ func (h *Handler) serveAppleProfile(w http.ResponseWriter, r *http.Request) {
 	base := h.commonPageDataFor(r)
 	var out bytes.Buffer
 	err := appleProfileTemplate.Execute(&out, appleProfileData{
-		Name: base.Title, Description: base.T("help.profile"), Code: h.Code, fingerprint: h.Fingerprint, Certificate: base64.StdEncoding.EncodeToString(block.Bytes),
+		Name:        base.Title,
+		Description: base.T("help.profile"),
+		Code:        h.Code,
+		fingerprint: h.Fingerprint,
+		Certificate: base64.StdEncoding.EncodeToString(block.Bytes),
 	})
 	if err != nil {
 		h.WriteError(w, r, err)

@@ -31,7 +31,9 @@ type CertificateStore interface {
 const certificatePath = "/certificate"
 
 // certificatePage lets administrators manage the TLS certificate.
-var certificatePage = newPageTemplate("certificate", `<body><main><p><a href="/help">{{.T "help.browser"}}</a></p><h1>{{.T "certificate.title"}}</h1>
+var certificatePage = newPageTemplate(
+	"certificate",
+	`<body><main><p><a href="/help">{{.T "help.browser"}}</a></p><h1>{{.T "certificate.title"}}</h1>
 {{with .ErrorText}}<p class="wrong" role="alert">{{.}}</p>{{end}}{{with .SuccessText}}<p class="done" role="status">{{.}}</p>{{end}}
 {{if .Address}}<p>{{.T "certificate.open"}}</p><p><code><a href="{{.Address}}">{{.Address}}</a></code></p>
 {{if .DNSWarning}}<p class="wrong">{{.DNSWarning}}</p>{{end}}
@@ -44,7 +46,8 @@ var certificatePage = newPageTemplate("certificate", `<body><main><p><a href="/h
 <label for="password">{{.T "certificate.password"}}</label><input id="password" name="password" type="password" autocomplete="off" maxlength="200">
 <button>{{.T "certificate.take"}}</button></form>
 {{if .Address}}<details><summary>{{.T "certificate.drop"}}</summary><p>{{.T "certificate.drop_help"}}</p><form method="post" action="/certificate/remove"><button>{{.T "certificate.drop"}}</button></form></details>{{end}}
-{{else}}<p class="help">{{if .Renews}}{{.T "certificate.renews"}}{{else}}{{.T "certificate.elsewhere"}}{{end}}</p>{{end}}</main></body>`)
+{{else}}<p class="help">{{if .Renews}}{{.T "certificate.renews"}}{{else}}{{.T "certificate.elsewhere"}}{{end}}</p>{{end}}</main></body>`,
+)
 
 type certificatePageData struct {
 	commonPageData
@@ -86,7 +89,12 @@ func (h *Handler) requireAdminForPage(handle signedInPageFunc) http.HandlerFunc 
 }
 
 func (h *Handler) renderCertificate(w http.ResponseWriter, r *http.Request, status int, errorText, successText string) {
-	data := certificatePageData{commonPageData: h.commonPageDataFor(r), ErrorText: errorText, SuccessText: successText, CanUpload: h.Certificates != nil && !h.Certificates.Renews()}
+	data := certificatePageData{
+		commonPageData: h.commonPageDataFor(r),
+		ErrorText:      errorText,
+		SuccessText:    successText,
+		CanUpload:      h.Certificates != nil && !h.Certificates.Renews(),
+	}
 	if h.Certificates != nil {
 		data.Renews = h.Certificates.Renews()
 		h.fillCertificateDetails(r, &data, h.Certificates.InstitutionCert())
@@ -152,7 +160,13 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 	r.Body = http.MaxBytesReader(w, r.Body, maxCertificateBytes)
 	if err := r.ParseMultipartForm(maxCertificateBytes); err != nil { //nolint:gosec // bounded above
 		// The upload is too large to be a certificate.
-		h.renderCertificate(w, r, http.StatusUnprocessableEntity, h.commonPageDataFor(r).T("certificate.problem."+string(pki.NoCertificate)), "")
+		h.renderCertificate(
+			w,
+			r,
+			http.StatusUnprocessableEntity,
+			h.commonPageDataFor(r).T("certificate.problem."+string(pki.NoCertificate)),
+			"",
+		)
 		return nil //nolint:nilerr // the page shows the error
 	}
 	files, err := readUploads(r.MultipartForm.File["files"])
@@ -163,7 +177,16 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 	var bundleErr *pki.BundleError
 	switch {
 	case errors.As(err, &bundleErr):
-		h.renderCertificate(w, r, http.StatusUnprocessableEntity, fillPlaceholders(h.commonPageDataFor(r).T("certificate.problem."+string(bundleErr.Problem)), datefmt.Date(bundleErr.At.In(workday.VietnamTimeZone))), "")
+		h.renderCertificate(
+			w,
+			r,
+			http.StatusUnprocessableEntity,
+			fillPlaceholders(
+				h.commonPageDataFor(r).T("certificate.problem."+string(bundleErr.Problem)),
+				datefmt.Date(bundleErr.At.In(workday.VietnamTimeZone)),
+			),
+			"",
+		)
 		return nil
 	case err != nil:
 		return err

@@ -60,8 +60,9 @@ func (h *Handler) noScriptCheckIn(w http.ResponseWriter, r *http.Request, caller
 	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
 	defer cancel()
 	_, err = httpx.Submit(ctx, h.Registry, id, engine.Command{
-		Key:   engine.CommandKey{PersonID: caller.ID(), ClientID: "page", CommandID: rand.Text()},
-		Actor: meeting.Actor{Person: caller.Person.ID}, Payload: meeting.RecordPresence{As: attendance.Present, Sitting: sitting},
+		Key:     engine.CommandKey{PersonID: caller.ID(), ClientID: "page", CommandID: rand.Text()},
+		Actor:   meeting.Actor{Person: caller.Person.ID},
+		Payload: meeting.RecordPresence{As: attendance.Present, Sitting: sitting},
 	})
 	if err == nil {
 		http.Redirect(w, r, "/read/"+url.PathEscape(id), http.StatusSeeOther)

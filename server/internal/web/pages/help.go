@@ -166,5 +166,6 @@ func guessOperatingSystems(userAgent string) []string {
 // are also served over plain HTTP, to avoid the browser's certificate warning. The content is public. An attacker on
 // the network could alter it, but could also do so over HTTPS with an untrusted certificate.
 func IsCAInstallationRequest(r *http.Request) bool {
-	return r.Method == http.MethodGet && slices.Contains([]string{"/help", "/help.png", "/phonghop.mobileconfig", "/authority.pem"}, r.URL.Path)
+	return r.Method == http.MethodGet &&
+		slices.Contains([]string{"/help", "/help.png", "/phonghop.mobileconfig", "/authority.pem"}, r.URL.Path)
 }

@@ -28,7 +28,9 @@ const installerTransferTimeout = 30 * time.Minute
 const maxInstallersPerUpload = 16
 
 // installersPage lets administrators manage the installers that the join page offers.
-var installersPage = newPageTemplate("installers", `<body><main><p><a href="/join">{{.T "noscript.back"}}</a></p><h1>{{.T "installers.title"}}</h1>
+var installersPage = newPageTemplate(
+	"installers",
+	`<body><main><p><a href="/join">{{.T "noscript.back"}}</a></p><h1>{{.T "installers.title"}}</h1>
 {{range .Errors}}<p class="wrong" role="alert">{{.}}</p>{{end}}{{range .Successes}}<p class="done" role="status">{{.}}</p>{{end}}
 <p>{{.T "installers.what"}}</p>
 <form method="post" action="/installers" enctype="multipart/form-data">
@@ -36,7 +38,8 @@ var installersPage = newPageTemplate("installers", `<body><main><p><a href="/joi
 <p class="help">{{.T "installers.files_help"}}</p><button>{{.T "installers.upload"}}</button></form>
 {{range .Stored}}<h2>{{.Label}}</h2><p class="help"><a href="/app/{{.ID}}">{{.Name}}</a>, {{.Size}}, {{.Day}}</p><pre>SHA-256 {{.SHA256}}</pre>
 <form method="post" action="/installers/remove"><button class="plain" name="id" value="{{.ID}}">{{$.T "installers.remove"}} {{.Label}}</button></form>
-{{else}}<p>{{.T "installers.none"}}</p>{{end}}</main></body>`)
+{{else}}<p>{{.T "installers.none"}}</p>{{end}}</main></body>`,
+)
 
 type installersPageData struct {
 	commonPageData

@@ -26,7 +26,8 @@ var styleSource = func() string {
 
 // contentSecurityPolicy is the Content-Security-Policy header of the HTML pages. It allows only the CSS in pageStyle,
 // images from this server, and forms that submit to this server.
-var contentSecurityPolicy = "default-src 'none'; style-src " + styleSource + "; img-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
+var contentSecurityPolicy = "default-src 'none'; style-src " + styleSource +
+	"; img-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
 
 // newPageTemplate wraps a body template in the common page layout. Its data must embed commonPageData.
 func newPageTemplate(name, body string) *template.Template {
@@ -54,8 +55,12 @@ func (d commonPageData) T(key string) string { return d.texts[key] }
 
 // commonPageDataFor returns the common data in the request's language, with the room's name as title.
 func (h *Handler) commonPageDataFor(r *http.Request) commonPageData {
-	return commonPageData{Title: h.Registry.Roster().State().Name, Unencrypted: httpx.IsPlainHTTP(r), IsStart: isStart(r),
-		texts: h.Translator.TextsFor(r.Header.Get("Accept-Language"))}
+	return commonPageData{
+		Title:       h.Registry.Roster().State().Name,
+		Unencrypted: httpx.IsPlainHTTP(r),
+		IsStart:     isStart(r),
+		texts:       h.Translator.TextsFor(r.Header.Get("Accept-Language")),
+	}
 }
 
 // renderPage executes a page template and writes the response.

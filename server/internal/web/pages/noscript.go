@@ -79,7 +79,10 @@ type errorPageData struct {
 
 func (h *Handler) showErrorPage(w http.ResponseWriter, r *http.Request, err error) {
 	p := h.ToClientError(r, err)
-	h.renderPage(w, r, p.Status, errorPage, errorPageData{h.commonPageDataFor(r), h.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code)})
+	h.renderPage(w, r, p.Status, errorPage, errorPageData{
+		h.commonPageDataFor(r),
+		h.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code),
+	})
 }
 
 type meetingsPageData struct {
@@ -111,7 +114,12 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 		data.PINResets = append(data.PINResets, fill.Replace(data.T("signin.reset_by")))
 	}
 	for _, m := range h.Registry.Meetings(caller.ID()) {
-		row := meetingRow{ID: m.ID, Title: m.Title, CancellationReason: m.Cancelled, Running: m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)}
+		row := meetingRow{
+			ID:                 m.ID,
+			Title:              m.Title,
+			CancellationReason: m.Cancelled,
+			Running:            m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused),
+		}
 		if !m.Starts.IsZero() {
 			row.StartTime = datefmt.TimeAndDate(m.Starts.In(workday.VietnamTimeZone))
 		}
@@ -164,7 +172,13 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 	if err != nil {
 		return err
 	}
-	data := agendaPageData{commonPageData: h.commonPageDataFor(r), ID: id, Person: caller.Person.ID, Meeting: state.Title, Presenting: state.Current != ""}
+	data := agendaPageData{
+		commonPageData: h.commonPageDataFor(r),
+		ID:             id,
+		Person:         caller.Person.ID,
+		Meeting:        state.Title,
+		Presenting:     state.Current != "",
+	}
 	data.CheckIn = h.checkInPromptFor(id, state, caller.Person.ID)
 	for _, i := range state.Agenda {
 		content, known := state.Contents[i]
@@ -196,8 +210,14 @@ type documentPageData struct {
 
 func (h *Handler) newDocumentPageData(r *http.Request, caller httpx.Caller, state meeting.State, item meeting.ItemID) documentPageData {
 	id := r.PathValue("meeting")
-	return documentPageData{commonPageData: h.commonPageDataFor(r), Person: caller.Person.ID, ID: id, Item: string(item),
-		Presenting: state.Current != "", CheckIn: h.checkInPromptFor(id, state, caller.Person.ID)}
+	return documentPageData{
+		commonPageData: h.commonPageDataFor(r),
+		Person:         caller.Person.ID,
+		ID:             id,
+		Item:           string(item),
+		Presenting:     state.Current != "",
+		CheckIn:        h.checkInPromptFor(id, state, caller.Person.ID),
+	}
 }
 
 // showPage fills in a page, and records that the caller has opened its document. If the file was erased or its rules forbid
@@ -213,7 +233,11 @@ func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Do
 		return
 	}
 	rules, err := h.Confidential.Check(confidential.Request{
-		Meeting: data.ID, Item: meeting.ItemID(data.Item), Hash: v.Hash, HasRules: d.Handling.IsConfidential(), Form: confidential.FormPages,
+		Meeting:  data.ID,
+		Item:     meeting.ItemID(data.Item),
+		Hash:     v.Hash,
+		HasRules: d.Handling.IsConfidential(),
+		Form:     confidential.FormPages,
 	})
 	data.Rules = rules
 	if err != nil {

@@ -21,7 +21,8 @@ const (
 
 var oidcPage = newPageTemplate("oidc", `<body><main><h1>{{.Title}}</h1>
 {{if .Code}}<p><strong>{{.Person}}</strong></p><p>{{.T "identity.page_code"}}</p><p class="done" role="status"><code>{{.Code}}</code></p><p class="help">{{.T "identity.page_secret"}}</p>
-{{else}}<p class="wrong" role="alert">{{.ErrorText}}</p><p><a class="go" href="`+protocol.OIDCStartPath+`">{{.T "common.retry"}}</a></p>{{end}}</main></body>`)
+{{else}}<p class="wrong" role="alert">{{.ErrorText}}</p><p><a class="go" href="`+protocol.OIDCStartPath+
+	`">{{.T "common.retry"}}</a></p>{{end}}</main></body>`)
 
 type oidcPageData struct {
 	commonPageData
@@ -30,7 +31,15 @@ type oidcPageData struct {
 
 // setOIDCCookie uses SameSite=Lax, because the browser must send the cookie when the provider redirects it back.
 func setOIDCCookie(w http.ResponseWriter, value string, maxAge int) {
-	http.SetCookie(w, &http.Cookie{Name: oidcCookieName, Value: value, Path: "/", MaxAge: maxAge, Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode})
+	http.SetCookie(w, &http.Cookie{
+		Name:     oidcCookieName,
+		Value:    value,
+		Path:     "/",
+		MaxAge:   maxAge,
+		Secure:   true,
+		HttpOnly: true,
+		SameSite: http.SameSiteLaxMode,
+	})
 }
 
 func (h *Handler) beginOIDC(w http.ResponseWriter, r *http.Request) {
@@ -57,7 +66,11 @@ func (h *Handler) finishOIDC(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	half := len(code) / 2
-	h.renderPage(w, r, http.StatusOK, oidcPage, oidcPageData{commonPageData: h.commonPageDataFor(r), Person: person.Name, Code: code[:half] + " " + code[half:]})
+	h.renderPage(w, r, http.StatusOK, oidcPage, oidcPageData{
+		commonPageData: h.commonPageDataFor(r),
+		Person:         person.Name,
+		Code:           code[:half] + " " + code[half:],
+	})
 }
 
 func (h *Handler) showOIDCError(w http.ResponseWriter, r *http.Request, err error) {

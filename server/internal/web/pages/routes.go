@@ -71,7 +71,12 @@ func (h *Handler) Register(r *httpx.Router) {
 	r.HandleHTTP("GET /read/sign-in{?q,person,password,then}", h.showSignIn,
 		httpx.Route{Summary: "Show the names, or ask one person for the PIN", Public: true, Produces: "html"})
 	r.HandleHTTP("POST /read/sign-in", h.noScriptSignIn,
-		httpx.Route{Summary: "Sign in without scripts", Public: true, Status: http.StatusSeeOther, Consumes: "application/x-www-form-urlencoded"})
+		httpx.Route{
+			Summary:  "Sign in without scripts",
+			Public:   true,
+			Status:   http.StatusSeeOther,
+			Consumes: "application/x-www-form-urlencoded",
+		})
 	r.HandleHTTP("POST /read/sign-out", h.noScriptSignOut,
 		httpx.Route{Summary: "Sign out without scripts", Public: true, Status: http.StatusSeeOther})
 	r.HandleHTTP("GET /read/{meeting}", h.requireSignInForPage(h.showNoScriptAgenda),

@@ -72,7 +72,12 @@ type setupPageData struct {
 func (setupPageData) MaxNameLength() int { return roster.MaxName }
 
 func (s *Setup) pageData(r *http.Request) setupPageData {
-	data := setupPageData{commonPageData: commonPageData{texts: s.pages.Translator.TextsFor(r.Header.Get("Accept-Language"))}, Room: s.roomName, Code: s.Code, Addresses: s.Addresses}
+	data := setupPageData{
+		commonPageData: commonPageData{texts: s.pages.Translator.TextsFor(r.Header.Get("Accept-Language"))},
+		Room:           s.roomName,
+		Code:           s.Code,
+		Addresses:      s.Addresses,
+	}
 	data.Title = data.T("first.title")
 	if s.roomName != "" {
 		data.Title = s.roomName
@@ -131,7 +136,8 @@ func (s *Setup) renderSetupPage(w http.ResponseWriter, r *http.Request, status i
 	case data.ErrorText != "":
 		_, _ = fmt.Fprintln(w, data.ErrorText)
 	case data.Room != "":
-		_, _ = fmt.Fprintf(w, "%s\n%s\n  %s\n%s\n  %s\n", data.Room, data.T("first.join"), strings.Join(data.Addresses, "\n  "), data.T("web.code"), data.Code)
+		_, _ = fmt.Fprintf(w, "%s\n%s\n  %s\n%s\n  %s\n",
+			data.Room, data.T("first.join"), strings.Join(data.Addresses, "\n  "), data.T("web.code"), data.Code)
 		if data.Sheet == nil {
 			return
 		}

@@ -87,8 +87,15 @@ func (h *Handler) showSignIn(w http.ResponseWriter, r *http.Request) {
 
 // showSignInPage shows the names or the form. refusal is the outcome of the previous attempt, or only a status.
 func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal httpx.Error) {
-	data := signInPageData{commonPageData: h.commonPageDataFor(r), TypedName: r.PostForm.Get("name"), Usage: r.PostForm.Get("usage"),
-		ReturnPath: adminPagePathAfterSignIn(r), AsksPIN: true, AsksCode: r.PostForm.Has("code"), AsksNewPIN: r.PostForm.Has("new_pin")}
+	data := signInPageData{
+		commonPageData: h.commonPageDataFor(r),
+		TypedName:      r.PostForm.Get("name"),
+		Usage:          r.PostForm.Get("usage"),
+		ReturnPath:     adminPagePathAfterSignIn(r),
+		AsksPIN:        true,
+		AsksCode:       r.PostForm.Has("code"),
+		AsksNewPIN:     r.PostForm.Has("new_pin"),
+	}
 	data.UsesPassword = formOrQuery(r, "password") != "" || data.ReturnPath != ""
 	if refusal.Code != "" {
 		data.ErrorText = h.Message(r, refusal)
@@ -120,7 +127,9 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal
 
 func (d *signInPageData) listPeople(room roster.State, day org.Date, query string) {
 	d.Query, _ = text.CleanLine(query, 0, roster.MaxName)
-	people := slices.DeleteFunc(slices.Clone(room.SortedPeople()), func(p roster.Person) bool { return p.Kind == roster.KindProjector || p.HasExpired(day) })
+	people := slices.DeleteFunc(slices.Clone(room.SortedPeople()), func(p roster.Person) bool {
+		return p.Kind == roster.KindProjector || p.HasExpired(day)
+	})
 	people = text.FilterByName(people, d.Query, func(p roster.Person) string { return p.Name + " " + p.FullPosition() })
 	d.AsksPIN = false
 	d.People = people[:min(len(people), maxNamesListed)]
@@ -152,8 +161,14 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 		h.showSignInPage(w, r, *httpx.NewError(http.StatusUnprocessableEntity, "pins_differ", ""))
 		return
 	}
-	request := protocol.SignInRequest{Person: form.Get("person"), Name: form.Get("name"), PIN: strings.TrimSpace(form.Get("pin")),
-		NewPIN: strings.TrimSpace(form.Get("new_pin")), Code: form.Get("code"), Device: protocol.Device{Name: "HTML", Shared: true}}
+	request := protocol.SignInRequest{
+		Person: form.Get("person"),
+		Name:   form.Get("name"),
+		PIN:    strings.TrimSpace(form.Get("pin")),
+		NewPIN: strings.TrimSpace(form.Get("new_pin")),
+		Code:   form.Get("code"),
+		Device: protocol.Device{Name: "HTML", Shared: true},
+	}
 	if isStart(r) { // the session is for the client, which continues it
 		request.Device = protocol.Device{ID: form.Get("device"), Shared: form.Get("usage") != "personal"}
 		request.DeviceKey = r.Header.Get(protocol.DeviceKeyHeader)
@@ -202,8 +217,13 @@ func browserDeviceIDAndKey(r *http.Request) (id, key string) {
 
 func setDeviceCookie(w http.ResponseWriter, r *http.Request, key string) {
 	http.SetCookie(w, &http.Cookie{ //nolint:gosec // Secure is set on every TLS connection
-		Name: httpx.SessionCookieName(r) + deviceCookieSuffix, Value: key, Path: "/", MaxAge: 365 * 24 * 60 * 60,
-		Secure: !httpx.IsPlainHTTP(r), HttpOnly: true, SameSite: http.SameSiteStrictMode,
+		Name:     httpx.SessionCookieName(r) + deviceCookieSuffix,
+		Value:    key,
+		Path:     "/",
+		MaxAge:   365 * 24 * 60 * 60,
+		Secure:   !httpx.IsPlainHTTP(r),
+		HttpOnly: true,
+		SameSite: http.SameSiteStrictMode,
 	})
 }
 

@@ -54,9 +54,19 @@ func (d pageData) T(key string) string { return d.texts[0][key] }
 
 // scriptTextKeys maps the names under which the scripts use texts to their translation keys.
 var scriptTextKeys = map[string]string{
-	"lang": "language.code", "loading": "browser.loading", "starting": "browser.starting", "network": "browser.network",
-	"broken": "browser.broken", "noWasm": "browser.no_wasm", "noWebgl": "browser.no_webgl", "again": "browser.again", "help": "browser.help",
-	"offline": "browser.offline", "captive": "browser.captive", "retrying": "browser.retrying", "plain": "noscript.title",
+	"lang":     "language.code",
+	"loading":  "browser.loading",
+	"starting": "browser.starting",
+	"network":  "browser.network",
+	"broken":   "browser.broken",
+	"noWasm":   "browser.no_wasm",
+	"noWebgl":  "browser.no_webgl",
+	"again":    "browser.again",
+	"help":     "browser.help",
+	"offline":  "browser.offline",
+	"captive":  "browser.captive",
+	"retrying": "browser.retrying",
+	"plain":    "noscript.title",
 }
 
 // ScriptTexts returns the scripts' texts as JSON, by language code. Only the browser knows the language that the user has chosen.
@@ -111,12 +121,15 @@ func contentSecurityPolicy(host, styleSource string) string {
 	if safeHostPattern.MatchString(host) {
 		socket = " wss://" + host
 	}
-	return "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self' " + styleSource + "; img-src 'self' blob: data:; font-src 'self'; " +
-		"connect-src 'self'" + socket + " " + protocol.SignServiceOrigin + "; manifest-src 'self'; worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; object-src 'none'"
+	return "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self' " + styleSource +
+		"; img-src 'self' blob: data:; font-src 'self'; " +
+		"connect-src 'self'" + socket + " " + protocol.SignServiceOrigin +
+		"; manifest-src 'self'; worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; object-src 'none'"
 }
 
-// Page serves the start page. texts has the translations of each language, the browser's first. Browsers must revalidate the cached page on each visit,
-// so they load the new client after a server upgrade. styleSource allows the inline CSS of the HTML pages that start.js shows.
+// Page serves the start page. texts has the translations of each language, the browser's first. Browsers must
+// revalidate the cached page on each visit, so they load the new client after a server upgrade. styleSource allows the
+// inline CSS of the HTML pages that start.js shows.
 func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts []map[string]string, styleSource string) {
 	var out bytes.Buffer
 	if err := indexTemplate.Execute(&out, pageData{room, assetLinks{c}, texts}); err != nil {

@@ -190,7 +190,10 @@ func contentOf(data []byte) *io.SectionReader {
 
 // loadPageAssets loads the page's files. The manifest comes last, because it refers to the icons.
 func (c *Client) loadPageAssets() error {
-	for _, name := range []string{"boot.js", "start.js", "mirror.js", "graphics.js", "pdf-worker.js", "boot.css", "icon.svg", "icon-192.png", "icon-512.png", "icon-maskable.png", "icon-touch.png", "app.webmanifest"} {
+	for _, name := range []string{
+		"boot.js", "start.js", "mirror.js", "graphics.js", "pdf-worker.js", "boot.css", "icon.svg", "icon-192.png",
+		"icon-512.png", "icon-maskable.png", "icon-touch.png", "app.webmanifest",
+	} {
 		data, err := fs.ReadFile(pageFS, path.Join("page", name))
 		if err != nil {
 			return err
@@ -222,7 +225,12 @@ var contentTypes = map[string]string{
 // addFile registers a small file and returns its URL.
 func (c *Client) addFile(name string, data []byte) string {
 	sum := sha256.Sum256(data)
-	f := &asset{contentType: contentTypes[path.Ext(name)], uncompressedContent: contentOf(data), uncompressedSize: int64(len(data)), hash: hex.EncodeToString(sum[:])}
+	f := &asset{
+		contentType:         contentTypes[path.Ext(name)],
+		uncompressedContent: contentOf(data),
+		uncompressedSize:    int64(len(data)),
+		hash:                hex.EncodeToString(sum[:]),
+	}
 	if path.Ext(name) != ".png" && len(data) > 1000 {
 		f.gzipContent = contentOf(gzipBytes(data))
 	}

@@ -31,7 +31,9 @@ func fakeBuild(t *testing.T) fstest.MapFS {
 		}
 	}
 	return fstest.MapFS{
-		"built.json":       {Data: []byte(`{"hash":"` + strings.Repeat("ab", 32) + `","uncompressed_bytes":` + itoa(len(fakeWasmProgram)) + `}`)},
+		"built.json": {
+			Data: []byte(`{"hash":"` + strings.Repeat("ab", 32) + `","uncompressed_bytes":` + itoa(len(fakeWasmProgram)) + `}`),
+		},
 		"phonghop.wasm.br": {Data: br.Bytes()}, "phonghop.wasm.gz": {Data: gz.Bytes()},
 		"wasm_exec.js": {Data: []byte("// runtime")},
 	}
@@ -96,7 +98,9 @@ func TestContentEncodingNegotiation(t *testing.T) {
 		if got := h.Get("Content-Encoding"); got != want {
 			t.Errorf("%.30q: encoding %q, want %q", accept, got, want)
 		}
-		if h.Get("Content-Type") != "application/wasm" || !strings.Contains(h.Get("Cache-Control"), "immutable") || h.Get("Vary") != "Accept-Encoding" {
+		if h.Get("Content-Type") != "application/wasm" ||
+			!strings.Contains(h.Get("Cache-Control"), "immutable") ||
+			h.Get("Vary") != "Accept-Encoding" {
 			t.Errorf("%.30q: %v", accept, h)
 		}
 		again := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": accept, "If-None-Match": h.Get("ETag")})
@@ -130,7 +134,10 @@ func TestInterruptedDownloadResumes(t *testing.T) {
 		"nonsense":           {"bytes=x-y", etag, http.StatusOK, 0, len(all)},
 	} {
 		got := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": "br", "Range": tc.byteRange, "If-Range": tc.ifRange})
-		if got.Code != tc.status || !bytes.Equal(got.Body.Bytes(), all[tc.from:tc.to]) || got.Header().Get("Content-Encoding") != "br" || got.Header().Get("ETag") != etag {
+		if got.Code != tc.status ||
+			!bytes.Equal(got.Body.Bytes(), all[tc.from:tc.to]) ||
+			got.Header().Get("Content-Encoding") != "br" ||
+			got.Header().Get("ETag") != etag {
 			t.Errorf("%s: %d, %d bytes, %v", name, got.Code, got.Body.Len(), got.Header())
 		}
 		want := "bytes " + itoa(tc.from) + "-" + itoa(tc.to-1) + "/" + itoa(len(all))
@@ -159,7 +166,9 @@ func TestPageAndManifestURLsResolve(t *testing.T) {
 			t.Errorf("%s: %d", f[1], resp.Code)
 		}
 	}
-	if bytes.Contains(page, []byte("<b>")) || bytes.Contains(page, []byte("<style")) || regexp.MustCompile(`<script[^>]*>[^<]`).Match(page) {
+	if bytes.Contains(page, []byte("<b>")) ||
+		bytes.Contains(page, []byte("<style")) ||
+		regexp.MustCompile(`<script[^>]*>[^<]`).Match(page) {
 		t.Errorf("page has unescaped input, or inline style or script:\n%s", page)
 	}
 }
@@ -185,7 +194,14 @@ func TestPageSecurityHeaders(t *testing.T) {
 	resp := get(c, "/", map[string]string{"Host": "x"})
 	h := resp.Header()
 	policy := h.Get("Content-Security-Policy")
-	for _, want := range []string{"default-src 'none'", "script-src 'self' 'wasm-unsafe-eval'", "frame-ancestors 'none'", "base-uri 'none'", "form-action 'none'", "object-src 'none'"} {
+	for _, want := range []string{
+		"default-src 'none'",
+		"script-src 'self' 'wasm-unsafe-eval'",
+		"frame-ancestors 'none'",
+		"base-uri 'none'",
+		"form-action 'none'",
+		"object-src 'none'",
+	} {
 		if !strings.Contains(policy, want) {
 			t.Errorf("the policy lacks %s: %s", want, policy)
 		}
@@ -257,7 +273,9 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	resp := get(c, PathPrefix+serviceWorkerFile, nil)
 	script := resp.Body.String()
 	h := resp.Header()
-	if h.Get("Service-Worker-Allowed") != "/" || h.Get("Cache-Control") != "no-cache" || !strings.HasPrefix(h.Get("Content-Type"), "text/javascript") {
+	if h.Get("Service-Worker-Allowed") != "/" ||
+		h.Get("Cache-Control") != "no-cache" ||
+		!strings.HasPrefix(h.Get("Content-Type"), "text/javascript") {
 		t.Errorf("headers: %v", h)
 	}
 	for name := range c.assetsByHashedName {
@@ -276,7 +294,10 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	if again.Code != http.StatusNotModified {
 		t.Errorf("asked again: %d", again.Code)
 	}
-	for name, data := range map[string]string{"wasm_exec.js": "// another", "built.json": `{"hash":"` + strings.Repeat("cd", 32) + `","uncompressed_bytes":5}`} {
+	for name, data := range map[string]string{
+		"wasm_exec.js": "// another",
+		"built.json":   `{"hash":"` + strings.Repeat("cd", 32) + `","uncompressed_bytes":5}`,
+	} {
 		f := fakeBuild(t)
 		f[name] = &fstest.MapFile{Data: []byte(data)}
 		other, err := load(f)
@@ -308,7 +329,9 @@ func TestPDFEngineIsOfferedOnlyIfBuilt(t *testing.T) {
 	}
 	files := fakeBuild(t)
 	info := `"hash":"` + strings.Repeat("cd", 32) + `","uncompressed_bytes":` + itoa(len(fakeWasmProgram))
-	files["built.json"].Data = []byte(`{` + info + `,"pdfium":{` + info + `},"pdf_fonts":{` + info + `},"fonts":{"Arial.ttf":{` + info + `}}}`)
+	files["built.json"].Data = []byte(
+		`{` + info + `,"pdfium":{` + info + `},"pdf_fonts":{` + info + `},"fonts":{"Arial.ttf":{` + info + `}}}`,
+	)
 	if _, err := load(files); err == nil {
 		t.Error("a build with missing files was loaded")
 	}

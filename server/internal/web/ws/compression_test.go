@@ -32,7 +32,11 @@ func (c countingConn) Read(p []byte) (int, error) {
 func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 	long := []byte(`{"type":"stream","people":[` + strings.Repeat(`{"name":"Nguyễn Văn An","position":"Phó Giám đốc Sở"},`, 500) + `0]}`)
 	short := []byte(`{"type":"event"}`)
-	frames := []*engine.Frame{engine.NewFrame(long, PrepareMessage(long)), engine.NewFrame(short, PrepareMessage(short)), engine.NewFrame(long, nil)}
+	frames := []*engine.Frame{
+		engine.NewFrame(long, PrepareMessage(long)),
+		engine.NewFrame(short, PrepareMessage(short)),
+		engine.NewFrame(long, nil),
+	}
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ws, err := upgrade(w, r)
 		if err != nil {
@@ -57,10 +61,13 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 		"browser that offers compression": {true, s.URL, len(long) + 500, len(long)},
 	} {
 		var n atomic.Int64
-		d := websocket.Dialer{EnableCompression: want.offersCompression, NetDialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
-			c, err := (&net.Dialer{}).DialContext(ctx, network, addr)
-			return countingConn{c, &n}, err
-		}}
+		d := websocket.Dialer{
+			EnableCompression: want.offersCompression,
+			NetDialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
+				c, err := (&net.Dialer{}).DialContext(ctx, network, addr)
+				return countingConn{c, &n}, err
+			},
+		}
 		header := http.Header{}
 		if want.origin != "" {
 			header.Set("Origin", want.origin)

@@ -83,8 +83,13 @@ type conn struct {
 
 func newConn(ws *websocket.Conn, caller httpx.Caller, sessionCloseCode func() int) *conn {
 	c := &conn{
-		ws: ws, personID: caller.ID(), sessionID: caller.Session.ID, sessionCloseCode: sessionCloseCode,
-		writeDone: make(chan struct{}), removedFromHub: make(chan struct{}), readDone: make(chan struct{}),
+		ws:               ws,
+		personID:         caller.ID(),
+		sessionID:        caller.Session.ID,
+		sessionCloseCode: sessionCloseCode,
+		writeDone:        make(chan struct{}),
+		removedFromHub:   make(chan struct{}),
+		readDone:         make(chan struct{}),
 	}
 	c.ctx, c.stop = context.WithCancel(context.Background())
 	c.writeQueuedFrames = c.write

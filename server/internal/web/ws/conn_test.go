@@ -160,7 +160,11 @@ func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 		p.isWriting = true // a sender holds the frame and waits for it to be encoded
 		p.closeWith(protocol.CloseServerRestart)
 		time.Sleep(2 * closeTimeout)
-		go func() { _ = p.writeFrame(engine.NewFrame([]byte("0"), nil)); p.sendClose(); _ = p.ws.Close() }()
+		go func() {
+			_ = p.writeFrame(engine.NewFrame([]byte("0"), nil))
+			p.sendClose()
+			_ = p.ws.Close()
+		}()
 		p.expectNumberedMessages(t, 0, 1)
 		if _, _, err := p.peer.ReadMessage(); !websocket.IsCloseError(err, protocol.CloseServerRestart) {
 			t.Error(err)
@@ -233,7 +237,10 @@ func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 		p := newPipeConn(t, NewHub(1), "one")
 		pings := 0
 		start := time.Now()
-		p.peer.SetPingHandler(func(string) error { pings++; return nil })
+		p.peer.SetPingHandler(func(string) error {
+			pings++
+			return nil
+		})
 		p.startPings()
 		_, _, err := p.peer.ReadMessage()
 		if !websocket.IsCloseError(err, protocol.CloseSignInRequired) || time.Since(start) > time.Hour+2*protocol.PingInterval {

@@ -59,7 +59,10 @@ func (hangingStore) Open(ctx context.Context, _ string) (kvstore.File, bool, err
 func TestDeviceSaveTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		start := time.Now()
-		s := &Handler{Responder: &httpx.Responder{Log: slog.New(slog.DiscardHandler)}, Config: Config{Devices: NewDeviceTracker(hangingStore{}, time.Now)}}
+		s := &Handler{
+			Responder: &httpx.Responder{Log: slog.New(slog.DiscardHandler)},
+			Config:    Config{Devices: NewDeviceTracker(hangingStore{}, time.Now)},
+		}
 		s.Devices.MarkSeen("a", nil)
 		s.saveDevices(true)
 		if took := time.Since(start); took > 10*time.Second {
@@ -74,7 +77,10 @@ func TestDevicesAreRemembered(t *testing.T) {
 	now := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)
 	clock := func() time.Time { return now }
 	h := NewDeviceTracker(store, clock)
-	written := func() bool { f, _, _ := store.Open(t.Context(), deviceRecordsStoreKey); return f.At.Equal(now) }
+	written := func() bool {
+		f, _, _ := store.Open(t.Context(), deviceRecordsStoreKey)
+		return f.At.Equal(now)
+	}
 	for i := range maxTrackedDevices + 1 {
 		now = now.Add(time.Second)
 		h.MarkSeen(fmt.Sprint("s", i), nil)

@@ -76,8 +76,14 @@ func (h *Handler) warnSocketRefused(r *http.Request) {
 		})
 	case origin != "" && err == nil && !strings.EqualFold(u.Host, r.Host):
 		h.hostWarningLimiter.Do(func() {
-			h.Log.Warn("WebSocket refused: the Host header differs from the page's Origin. A reverse proxy must pass on Host, with its port; in nginx add: "+
-				"proxy_set_header Host $http_host;", "host", fmt.Sprintf("%.100s", r.Host), "origin", fmt.Sprintf("%.100s", origin))
+			h.Log.Warn(
+				"WebSocket refused: the Host header differs from the page's Origin. A reverse proxy must pass on Host, with its port; in nginx add: "+
+					"proxy_set_header Host $http_host;",
+				"host",
+				fmt.Sprintf("%.100s", r.Host),
+				"origin",
+				fmt.Sprintf("%.100s", origin),
+			)
 		})
 	}
 }

@@ -39,7 +39,12 @@ type personAndClientID struct{ person, client string }
 
 // NewHub creates a Hub that accepts at most maxConns connections.
 func NewHub(maxConns int) *Hub {
-	return &Hub{maxConns: maxConns, conns: map[*conn]struct{}{}, quotaByPerson: map[string]*personQuota{}, connByClient: map[personAndClientID]*conn{}}
+	return &Hub{
+		maxConns:      maxConns,
+		conns:         map[*conn]struct{}{},
+		quotaByPerson: map[string]*personQuota{},
+		connByClient:  map[personAndClientID]*conn{},
+	}
 }
 
 // addConn registers a connection and returns 0. If the connection must be rejected, addConn returns the WebSocket close
@@ -161,7 +166,10 @@ func (h *Hub) close(ctx context.Context) error {
 	}
 	h.mu.Unlock()
 	done := make(chan struct{})
-	go func() { h.wg.Wait(); close(done) }()
+	go func() {
+		h.wg.Wait()
+		close(done)
+	}()
 	select {
 	case <-done:
 		return nil

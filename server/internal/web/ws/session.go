@@ -27,7 +27,12 @@ type socketSession struct {
 }
 
 func newSocketSession(h *Handler, c *conn) *socketSession {
-	return &socketSession{handler: h, conn: c, subscribedStreams: map[string]struct{}{}, subscribeRateLimiter: rate.NewLimiter(messagesPerSecond, protocol.MaxStreams)}
+	return &socketSession{
+		handler:              h,
+		conn:                 c,
+		subscribedStreams:    map[string]struct{}{},
+		subscribeRateLimiter: rate.NewLimiter(messagesPerSecond, protocol.MaxStreams),
+	}
 }
 
 func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
@@ -93,9 +98,17 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 	if err := s.conn.extendReadDeadline(); err != nil {
 		return err
 	}
-	s.send(protocol.Message{Type: protocol.TypeWelcome, Version: protocol.Version, Now: s.handler.Registry.Now(),
-		Person: s.conn.personID, Room: s.handler.RoomID, Program: s.handler.ProgramVersion, Address: s.conn.advertisedAddress,
-		StandbyAddress: s.handler.fallbackAddress(), RenderVersion: document.RendererVersion})
+	s.send(protocol.Message{
+		Type:           protocol.TypeWelcome,
+		Version:        protocol.Version,
+		Now:            s.handler.Registry.Now(),
+		Person:         s.conn.personID,
+		Room:           s.handler.RoomID,
+		Program:        s.handler.ProgramVersion,
+		Address:        s.conn.advertisedAddress,
+		StandbyAddress: s.handler.fallbackAddress(),
+		RenderVersion:  document.RendererVersion,
+	})
 	return s.subscribe(ctx, m.StreamPositions)
 }
 
@@ -127,7 +140,13 @@ func (s *socketSession) subscribeOne(ctx context.Context, position protocol.Posi
 
 func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) error {
 	refuse := func(code, what string) {
-		s.send(protocol.Message{Type: protocol.TypeCommandRefused, Command: m.Command, Stream: m.Stream, Code: code, What: what})
+		s.send(protocol.Message{
+			Type:    protocol.TypeCommandRefused,
+			Command: m.Command,
+			Stream:  m.Stream,
+			Code:    code,
+			What:    what,
+		})
 	}
 	if !text.ValidID(m.Command) || m.PreviousCommandID != "" && !text.ValidID(m.PreviousCommandID) {
 		return closeError(protocol.CloseInvalidMessage)
@@ -154,15 +173,21 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 		return s.handleNoteCommand(ctx, m, name.Meeting, cmd, refuse)
 	}
 	err = s.handler.Registry.Submit(ctx, name.Meeting, engine.Command{
-		Key:     engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command},
-		Actor:   meeting.Actor{Person: meeting.PersonID(s.conn.personID)},
-		Payload: cmd, AfterCommandID: m.PreviousCommandID,
+		Key:            engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command},
+		Actor:          meeting.Actor{Person: meeting.PersonID(s.conn.personID)},
+		Payload:        cmd,
+		AfterCommandID: m.PreviousCommandID,
 		OnResult: func(res engine.CommandResult) {
 			if res.Code != "" {
 				refuse(res.Code, res.RefusalSubject)
 				return
 			}
-			s.send(protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, Stream: m.Stream, PositionsAfterCommand: res.Positions})
+			s.send(protocol.Message{
+				Type:                  protocol.TypeCommandDone,
+				Command:               m.Command,
+				Stream:                m.Stream,
+				PositionsAfterCommand: res.Positions,
+			})
 		},
 	})
 	if err == nil || errors.Is(err, engine.ErrClosed) || ctx.Err() != nil {
@@ -174,14 +199,29 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 }
 
 // handleNoteCommand executes a command on the user's private notes.
-func (s *socketSession) handleNoteCommand(ctx context.Context, m protocol.Message, meetingID string, cmd meeting.Command, refuse func(code, what string)) error {
+func (s *socketSession) handleNoteCommand(
+	ctx context.Context,
+	m protocol.Message,
+	meetingID string,
+	cmd meeting.Command,
+	refuse func(code, what string),
+) error {
 	positions, err := s.handler.Notes.Submit(ctx, privatenotes.Command{
-		NotebookID: privatenotes.NotebookID{Person: s.conn.personID, Meeting: meetingID}, Client: s.clientID, Command: m.Command, Payload: cmd, AfterCommandID: m.PreviousCommandID,
+		NotebookID:     privatenotes.NotebookID{Person: s.conn.personID, Meeting: meetingID},
+		Client:         s.clientID,
+		Command:        m.Command,
+		Payload:        cmd,
+		AfterCommandID: m.PreviousCommandID,
 	})
 	var refused *meeting.Refusal
 	switch {
 	case err == nil:
-		s.send(protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, Stream: m.Stream, PositionsAfterCommand: positions})
+		s.send(protocol.Message{
+			Type:                  protocol.TypeCommandDone,
+			Command:               m.Command,
+			Stream:                m.Stream,
+			PositionsAfterCommand: positions,
+		})
 	case errors.As(err, &refused):
 		refuse(string(refused.Code), refused.What)
 	case errors.Is(err, engine.ErrStorageFull):
@@ -218,7 +258,9 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 		return nil
 	}
 	result, err := s.handler.Registry.Tasks().Do(ctx, engine.TaskCommand{
-		Key: engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command}, Payload: cmd, AfterCommandID: m.PreviousCommandID,
+		Key:            engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command},
+		Payload:        cmd,
+		AfterCommandID: m.PreviousCommandID,
 	})
 	switch {
 	case errors.Is(err, engine.ErrClosed), ctx.Err() != nil:
@@ -229,7 +271,12 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 	case result.Code != "":
 		refuse(result.Code, result.RefusalSubject)
 	default:
-		s.send(protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, Stream: m.Stream, PositionsAfterCommand: result.Positions})
+		s.send(protocol.Message{
+			Type:                  protocol.TypeCommandDone,
+			Command:               m.Command,
+			Stream:                m.Stream,
+			PositionsAfterCommand: result.Positions,
+		})
 	}
 	return nil
 }

@@ -249,8 +249,10 @@ func FuzzParse(f *testing.F) {
 }
 
 func TestUnnumberedOpeningAndClosingRowsAreItemsOfTheirOwn(t *testing.T) {
-	items := Parse("TT\tThời gian\tNội dung\tNgười thực hiện\n\t7h30 - 8h00\tĐón tiếp đại biểu\tVăn phòng\n1\t8h00 - 8h45\tBáo cáo kinh tế\tĐ/c Thắng\n" +
-		"\t\tPhần thu ngân sách\t\n2\t8h45 - 9h30\tTờ trình dự toán\tPhòng Kinh tế\n\t9h30 - 10h00\tKết luận, bế mạc\tChủ tịch\n")
+	items := Parse(
+		"TT\tThời gian\tNội dung\tNgười thực hiện\n\t7h30 - 8h00\tĐón tiếp đại biểu\tVăn phòng\n1\t8h00 - 8h45\tBáo cáo kinh tế\tĐ/c Thắng\n" +
+			"\t\tPhần thu ngân sách\t\n2\t8h45 - 9h30\tTờ trình dự toán\tPhòng Kinh tế\n\t9h30 - 10h00\tKết luận, bế mạc\tChủ tịch\n",
+	)
 	var got []bool
 	for _, item := range items {
 		got = append(got, item.IsSubItem)

@@ -88,7 +88,10 @@ const separatorRunes = " \f,;:(/-–—"
 
 // setTime reads a match of timeExpr.
 func (e *entry) setTime(match []string) {
-	number := func(s string) int { n, _ := strconv.Atoi(s); return n }
+	number := func(s string) int {
+		n, _ := strconv.Atoi(s)
+		return n
+	}
 	e.start = 60*number(match[1]) + number(match[2])
 	e.hasStart = true
 	if end := 60*number(match[3]) + number(match[4]); end > e.start {

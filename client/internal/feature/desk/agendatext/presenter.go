@@ -97,9 +97,10 @@ func presenterScore(item Item, p meeting.Participant) int {
 // holdsTitle matches the start of a position, or one of several titles, as in "Phó Bí thư, Chủ tịch UBND", with or
 // without the office's level.
 func holdsTitle(p meeting.Participant, named string) bool {
-	return strings.HasPrefix(words(p.Position), named) || slices.ContainsFunc(strings.FieldsFunc(p.Position, isNameSeparator), func(title string) bool {
-		return officeLevel().ReplaceAllString(words(title), " ") == officeLevel().ReplaceAllString(named, " ")
-	})
+	return strings.HasPrefix(words(p.Position), named) ||
+		slices.ContainsFunc(strings.FieldsFunc(p.Position, isNameSeparator), func(title string) bool {
+			return officeLevel().ReplaceAllString(words(title), " ") == officeLevel().ReplaceAllString(named, " ")
+		})
 }
 
 // namesTitleAndUnit matches a text in which the title and the unit share a word, as in "Trưởng phòng Kinh tế".

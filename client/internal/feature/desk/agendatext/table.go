@@ -132,7 +132,9 @@ func continuesRow(line string, cellCount, columnCount int) bool {
 	}
 	style, rest := cutMarker(line)
 	rest = strings.TrimLeft(rest, " (")
-	return cellCount < columnCount || style == bullet || tabs == 0 && style == noMarker && (namesPresenter(rest) || fullName().MatchString(rest))
+	return cellCount < columnCount ||
+		style == bullet ||
+		tabs == 0 && style == noMarker && (namesPresenter(rest) || fullName().MatchString(rest))
 }
 
 // parseRow reads a row by its columns. If cells are merged or missing, it goes by their content instead.

@@ -48,7 +48,14 @@ func (svc *Service) DiscardRefusedText(id string) {
 func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
 	if text := typedText(r.Command); utf8.RuneCountInString(text) >= minRefusedText {
 		stream, _ := protocol.ParseStream(r.Stream)
-		refused := RefusedText{ID: r.ID, Meeting: stream.Meeting, Kind: r.Command.Kind(), Code: r.Code, What: r.What, Text: text}
+		refused := RefusedText{
+			ID:      r.ID,
+			Meeting: stream.Meeting,
+			Kind:    r.Command.Kind(),
+			Code:    r.Code,
+			What:    r.What,
+			Text:    text,
+		}
 		svc.changeRefused(func(all []RefusedText) []RefusedText {
 			return append(all[max(0, len(all)+1-maxRefusedTexts):], refused)
 		})

@@ -95,7 +95,8 @@ type Sources struct {
 	Refused     []drafts.RefusedText
 }
 
-// Build returns the rows: those about lost work first, then late ones, then by due date, then those without one. Equal rows keep their order.
+// Build returns the rows: those about lost work first, then late ones, then by due date, then those without one. Equal
+// rows keep their order.
 func Build(s Sources) []Row {
 	rows := slices.Concat(s.roleRows(), s.officialRows(), s.pollRows(), s.meetingRows(), s.submissionRows(), s.taskRows(), s.updateRows())
 	rank := func(r Row) int { return slices.Index([]bool{r.IsLate, !r.Due.IsZero(), true}, true) }
@@ -158,7 +159,12 @@ var kindByStage = map[meeting.ConsultationStage]Kind{
 func (s Sources) pollRows() (out []Row) {
 	for _, p := range s.Polls {
 		if p.NeedsAction {
-			out = append(out, Row{Kind: kindByStage[meeting.ConsultationStage(p.Stage)], Title: p.Title, Due: p.Deadline, Meeting: p.ID})
+			out = append(out, Row{
+				Kind:    kindByStage[meeting.ConsultationStage(p.Stage)],
+				Title:   p.Title,
+				Due:     p.Deadline,
+				Meeting: p.ID,
+			})
 		}
 	}
 	return out
@@ -167,7 +173,12 @@ func (s Sources) pollRows() (out []Row) {
 func (s Sources) meetingRows() (out []Row) {
 	for _, m := range slices.Concat(s.Meetings.Running, s.Meetings.Upcoming) {
 		if m.Invitation.NeedsAnswer() && !agenda.IsSittingInProgress(m.Phase) {
-			row := Row{Kind: AnswerInvitation, Title: m.Title, Source: datefmt.TimeAndDate(m.Starts.Local()), Meeting: m.ID}
+			row := Row{
+				Kind:    AnswerInvitation,
+				Title:   m.Title,
+				Source:  datefmt.TimeAndDate(m.Starts.Local()),
+				Meeting: m.ID,
+			}
 			if m.WasMoved {
 				row.Kind = AnswerAgain
 			}
@@ -180,8 +191,15 @@ func (s Sources) meetingRows() (out []Row) {
 			out = append(out, Row{Kind: AcceptUnitDraft, Title: m.Title, Meeting: m.ID})
 		}
 		for _, v := range m.PendingOpinions {
-			out = append(out, Row{Kind: GiveOpinion, Title: v.Question, Source: m.Title, Due: v.Deadline,
-				Meeting: m.ID, Item: v.Item, Vote: v.Vote})
+			out = append(out, Row{
+				Kind:    GiveOpinion,
+				Title:   v.Question,
+				Source:  m.Title,
+				Due:     v.Deadline,
+				Meeting: m.ID,
+				Item:    v.Item,
+				Vote:    v.Vote,
+			})
 		}
 	}
 	return out
@@ -190,8 +208,15 @@ func (s Sources) meetingRows() (out []Row) {
 func (s Sources) submissionRows() (out []Row) {
 	for _, r := range s.Submissions {
 		if r.Awaited {
-			out = append(out, Row{Kind: SubmitDocuments, Title: r.Title, Source: r.MeetingTitle, Due: endOfDay(r.Due), IsLate: r.Overdue,
-				Meeting: r.Meeting, Item: meeting.ItemID(r.Item)})
+			out = append(out, Row{
+				Kind:    SubmitDocuments,
+				Title:   r.Title,
+				Source:  r.MeetingTitle,
+				Due:     endOfDay(r.Due),
+				IsLate:  r.Overdue,
+				Meeting: r.Meeting,
+				Item:    meeting.ItemID(r.Item),
+			})
 		}
 	}
 	return out
@@ -218,7 +243,14 @@ func needsReport(t *tasks.TaskRow, today time.Time) bool {
 }
 
 func taskRow(t *tasks.TaskRow) Row {
-	row := Row{Kind: DecideOnTask, Source: t.Assignee.Name, Due: endOfDay(t.Due), IsLate: t.Overdue, IsNew: t.HasUnseenChange, Task: t.ID}
+	row := Row{
+		Kind:   DecideOnTask,
+		Source: t.Assignee.Name,
+		Due:    endOfDay(t.Due),
+		IsLate: t.Overdue,
+		IsNew:  t.HasUnseenChange,
+		Task:   t.ID,
+	}
 	row.Title, _, _ = strings.Cut(t.Description, "\n")
 	switch {
 	case wasJustReturned(t):
@@ -239,11 +271,24 @@ func taskRow(t *tasks.TaskRow) Row {
 
 func (s Sources) updateRows() (out []Row) {
 	if len(s.Unread) > 0 {
-		out = append(out, Row{Kind: ReadOfficial, Source: s.Unread[0].MeetingTitle, IsNew: true, Official: s.Unread[0], More: len(s.Unread) - 1})
+		out = append(out, Row{
+			Kind:     ReadOfficial,
+			Source:   s.Unread[0].MeetingTitle,
+			IsNew:    true,
+			Official: s.Unread[0],
+			More:     len(s.Unread) - 1,
+		})
 	}
 	for _, e := range s.Updates {
-		row := Row{Kind: ReadDocument, Title: e.Document.Title, Source: e.MeetingTitle, IsNew: true,
-			Meeting: e.MeetingID, Item: e.Item, Document: e.Document.ID}
+		row := Row{
+			Kind:     ReadDocument,
+			Title:    e.Document.Title,
+			Source:   e.MeetingTitle,
+			IsNew:    true,
+			Meeting:  e.MeetingID,
+			Item:     e.Item,
+			Document: e.Document.ID,
+		}
 		switch e.Kind {
 		case agenda.UpdateKindSchedule:
 			row.Kind = ReadSchedule

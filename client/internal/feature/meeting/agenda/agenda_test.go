@@ -22,9 +22,12 @@ func TestMeetingListOrder(t *testing.T) {
 		return protocol.MeetingSummary{ID: id, Phase: string(phase), Starts: starts}
 	}
 	list := []protocol.MeetingSummary{
-		row("closed", meeting.Closed, agendatest.CommandTime), row("old", meeting.Published, agendatest.CommandTime.Add(-72*time.Hour)),
-		row("next week", meeting.Published, agendatest.CommandTime.Add(7*24*time.Hour)), row("today", meeting.Published, agendatest.CommandTime.Add(time.Minute)),
-		row("draft", meeting.Draft, time.Time{}), row("adjourned", meeting.Adjourned, agendatest.CommandTime.Add(-72*time.Hour)),
+		row("closed", meeting.Closed, agendatest.CommandTime),
+		row("old", meeting.Published, agendatest.CommandTime.Add(-72*time.Hour)),
+		row("next week", meeting.Published, agendatest.CommandTime.Add(7*24*time.Hour)),
+		row("today", meeting.Published, agendatest.CommandTime.Add(time.Minute)),
+		row("draft", meeting.Draft, time.Time{}),
+		row("adjourned", meeting.Adjourned, agendatest.CommandTime.Add(-72*time.Hour)),
 	}
 	ids := func(rows []MeetingRow) (out []string) {
 		for _, r := range rows {
@@ -43,7 +46,9 @@ func TestMeetingListOrder(t *testing.T) {
 		t.Errorf("unopened: %+v", v.Past)
 	}
 	list = append(list, row("forgotten", meeting.Open, agendatest.CommandTime.Add(-27*time.Hour)))
-	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "" || v.Next().ID != "today" || len(v.Running) != 1 {
+	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "" ||
+		v.Next().ID != "today" ||
+		len(v.Running) != 1 {
 		t.Errorf("stale sitting: %+v, auto-open %q", v.Running, v.AutoOpenID)
 	}
 	list = append(list, row("now", meeting.Paused, agendatest.CommandTime.Add(-time.Hour)))
@@ -75,7 +80,9 @@ func TestReminderHasNoTimeUntilItIsAcknowledged(t *testing.T) {
 	m.MustExecute("van", meeting.RemindInvited{})
 	for _, isAcknowledged := range []bool{true, false} {
 		v := m.View("van")
-		v.Outbox = []replica.OutboxCommand{{Stream: protocol.MeetingStream("m"), Command: meeting.RemindInvited{}, Acknowledged: isAcknowledged}}
+		v.Outbox = []replica.OutboxCommand{
+			{Stream: protocol.MeetingStream("m"), Command: meeting.RemindInvited{}, Acknowledged: isAcknowledged},
+		}
 		if at := NewMeetingContext(v, "m", agendatest.CommandTime).RemindedAt(); at.IsZero() == isAcknowledged {
 			t.Errorf("acknowledged: %t, reminded at %v", isAcknowledged, at)
 		}
@@ -110,10 +117,20 @@ func TestNewVersionStaysReadAfterALookAtTheOldOne(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 5)
 	m.MustExecute("van", meeting.Publish{})
-	m.MustExecute("van", meeting.ReplaceDocument{Item: "1", Document: "doc", Hash: strings.Repeat("b", 64), Name: "b.pdf", Pages: 5, Bytes: 1})
+	m.MustExecute("van", meeting.ReplaceDocument{
+		Item:     "1",
+		Document: "doc",
+		Hash:     strings.Repeat("b", 64),
+		Name:     "b.pdf",
+		Pages:    5,
+		Bytes:    1,
+	})
 	v := m.View("ngan")
-	v.Notes = map[string]notes.State{"m": notes.Apply(notes.State{}, notes.Event{Layer: meeting.LayerID{Item: "1", Document: "doc"},
-		At: m.Now, Body: notes.PositionSaved{Version: 1, Page: 2, OtherVersions: [2]int{2}}})}
+	v.Notes = map[string]notes.State{"m": notes.Apply(notes.State{}, notes.Event{
+		Layer: meeting.LayerID{Item: "1", Document: "doc"},
+		At:    m.Now,
+		Body:  notes.PositionSaved{Version: 1, Page: 2, OtherVersions: [2]int{2}},
+	})}
 	if NewMeetingContext(v, "m", m.Now).BuildDocumentRow("1", m.State.Contents["1"].Documents[0]).HasUnreadVersion() {
 		t.Error("version 2 is unread again")
 	}

@@ -81,7 +81,11 @@ func (svc *Service) LoadedAnchorMapCount() int {
 // MapPageToVersion finds the page in one document version that corresponds to a page of another version. exactPage is
 // the matching page; it is 0 if the match is uncertain or the mapping is not loaded yet. nearestPage is the best page
 // at which to continue reading, even without an exact match.
-func (svc *Service) MapPageToVersion(meetingID string, layerID meeting.LayerID, fromVersion, page, toVersion int) (exactPage, nearestPage int) {
+func (svc *Service) MapPageToVersion(
+	meetingID string,
+	layerID meeting.LayerID,
+	fromVersion, page, toVersion int,
+) (exactPage, nearestPage int) {
 	if fromVersion == toVersion {
 		return page, page
 	}

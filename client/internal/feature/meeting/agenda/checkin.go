@@ -35,6 +35,10 @@ func SittingJustEnded(s meeting.State, now time.Time) bool {
 func (c MeetingContext) checkIn() CheckInStatus {
 	last := c.State.Attendance.LatestEntry(c.Me)
 	asks := c.State.MayCheckIn(c.Me, c.CalendarTime())
-	return CheckInStatus{CanCheckIn: asks && !SittingJustEnded(c.State, c.Now), Presence: last.As, Since: last.At,
-		IsUnsent: HasDelayed(c, func(r meeting.RecordPresence) bool { return len(r.People) == 0 || slices.Contains(r.People, c.Me) })}
+	return CheckInStatus{
+		CanCheckIn: asks && !SittingJustEnded(c.State, c.Now),
+		Presence:   last.As,
+		Since:      last.At,
+		IsUnsent:   HasDelayed(c, func(r meeting.RecordPresence) bool { return len(r.People) == 0 || slices.Contains(r.People, c.Me) }),
+	}
 }

@@ -32,7 +32,15 @@ func (c MeetingContext) Conclusions(item meeting.ItemID) (out []Conclusion) {
 }
 
 func (c MeetingContext) conclusion(number int, revision meeting.Conclusion) Conclusion {
-	return Conclusion{Revision: number, Text: revision.Text, AuthorName: c.PersonName(revision.By), At: revision.At, IsCorrection: revision.Correction, ApprovedAt: revision.ApprovedAt, ApprovedBy: c.PersonName(revision.ApprovedBy)}
+	return Conclusion{
+		Revision:     number,
+		Text:         revision.Text,
+		AuthorName:   c.PersonName(revision.By),
+		At:           revision.At,
+		IsCorrection: revision.Correction,
+		ApprovedAt:   revision.ApprovedAt,
+		ApprovedBy:   c.PersonName(revision.ApprovedBy),
+	}
 }
 
 // currentConclusion returns the latest revision. Its Number is 0 if there is none.

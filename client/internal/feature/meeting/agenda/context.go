@@ -115,7 +115,12 @@ const maxMissingTitlesShown = 3
 
 // SyncStatusOf returns the header status for a screen without a meeting.
 func SyncStatusOf(v session.View) Status {
-	st := Status{ConnState: v.ConnState, PendingCommands: v.PendingCommandCount, CacheFailing: v.CacheFailing, RestoredTo: v.RestoreReport.BackupAt}
+	st := Status{
+		ConnState:       v.ConnState,
+		PendingCommands: v.PendingCommandCount,
+		CacheFailing:    v.CacheFailing,
+		RestoredTo:      v.RestoreReport.BackupAt,
+	}
 	lacks := v.RestoreReport.MissingTitles
 	few := min(len(lacks), maxMissingTitlesShown)
 	st.ResentNotes = v.RestoreReport.ResentNoteCount
@@ -139,8 +144,18 @@ func (c MeetingContext) PersonName(person meeting.PersonID) string {
 // BuildDocumentRow builds the row of one document of an item.
 func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document) DocumentRow {
 	v := d.LatestVersion()
-	row := DocumentRow{Item: item, ID: d.ID, Title: d.Title, Kind: d.Kind, FileName: v.Name, Hash: v.Hash, Version: v.Number,
-		PageCount: v.Pages, SizeBytes: v.Bytes, Progress: c.View.DownloadProgressByHash[v.Hash]}
+	row := DocumentRow{
+		Item:      item,
+		ID:        d.ID,
+		Title:     d.Title,
+		Kind:      d.Kind,
+		FileName:  v.Name,
+		Hash:      v.Hash,
+		Version:   v.Number,
+		PageCount: v.Pages,
+		SizeBytes: v.Bytes,
+		Progress:  c.View.DownloadProgressByHash[v.Hash],
+	}
 	row.Progress.TotalPages = v.Pages
 	row.UploadedAt = v.At
 	row.AddedAfterClose = d.AddedAfterClose
@@ -165,9 +180,25 @@ func (c MeetingContext) BuildItemRow(id meeting.ItemID) ItemRow {
 func (c MeetingContext) buildItemRowWithNumber(id meeting.ItemID, number string) ItemRow {
 	i := c.State.Items[id]
 	b := c.State.ItemDetails(id)
-	row := ItemRow{ID: id, Number: number, Parent: i.Parent, AudienceWiderThanParent: i.Wider, Title: b.Title, Unit: b.Unit, ReporterName: c.PersonName(b.Reporter), ReporterID: b.Reporter,
-		Kind: i.Kind, State: i.State, StateTranslationKey: messageKeyByItemState[i.State], IsCurrent: c.State.Current == id, Restricted: i.Restricted,
-		CanReadDocuments: c.State.MaySeeItem(c.Me, id), Audience: i.Audience, PlannedTime: time.Duration(i.Minutes) * time.Minute, UsedTime: i.ElapsedTime(c.Now)}
+	row := ItemRow{
+		ID:                      id,
+		Number:                  number,
+		Parent:                  i.Parent,
+		AudienceWiderThanParent: i.Wider,
+		Title:                   b.Title,
+		Unit:                    b.Unit,
+		ReporterName:            c.PersonName(b.Reporter),
+		ReporterID:              b.Reporter,
+		Kind:                    i.Kind,
+		State:                   i.State,
+		StateTranslationKey:     messageKeyByItemState[i.State],
+		IsCurrent:               c.State.Current == id,
+		Restricted:              i.Restricted,
+		CanReadDocuments:        c.State.MaySeeItem(c.Me, id),
+		Audience:                i.Audience,
+		PlannedTime:             time.Duration(i.Minutes) * time.Minute,
+		UsedTime:                i.ElapsedTime(c.Now),
+	}
 	if row.Title == "" {
 		row.TitleTranslationKey = restrictedMessageKey
 	}
@@ -191,8 +222,20 @@ func (c MeetingContext) buildItemRowWithNumber(id meeting.ItemID, number string)
 
 // Redacted returns the row with only its public fields: number, state and timing, but no text.
 func (i ItemRow) Redacted() ItemRow {
-	return ItemRow{ID: i.ID, Number: i.Number, Parent: i.Parent, Kind: i.Kind, State: i.State, StateTranslationKey: i.StateTranslationKey, IsCurrent: i.IsCurrent,
-		Restricted: i.Restricted, PlannedTime: i.PlannedTime, UsedTime: i.UsedTime, ExceedsPlannedTime: i.ExceedsPlannedTime, TitleTranslationKey: restrictedMessageKey}
+	return ItemRow{
+		ID:                  i.ID,
+		Number:              i.Number,
+		Parent:              i.Parent,
+		Kind:                i.Kind,
+		State:               i.State,
+		StateTranslationKey: i.StateTranslationKey,
+		IsCurrent:           i.IsCurrent,
+		Restricted:          i.Restricted,
+		PlannedTime:         i.PlannedTime,
+		UsedTime:            i.UsedTime,
+		ExceedsPlannedTime:  i.ExceedsPlannedTime,
+		TitleTranslationKey: restrictedMessageKey,
+	}
 }
 
 // BuildItemRows builds the rows of the whole agenda.
@@ -281,7 +324,13 @@ func (c MeetingContext) ControlsPresentation(content meeting.Content) bool {
 // NewMeetingView builds the agenda view of a meeting.
 func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) MeetingView {
 	c := NewMeetingContext(v, meetingID, deviceTime)
-	out := MeetingView{Status: c.Status(), ID: meetingID, Exists: c.State.Exists(), UnavailableErrorCode: device.TranslatableErrorCode(v.ErrorCodeByDeniedMeeting[meetingID]), Now: c.Now}
+	out := MeetingView{
+		Status:               c.Status(),
+		ID:                   meetingID,
+		Exists:               c.State.Exists(),
+		UnavailableErrorCode: device.TranslatableErrorCode(v.ErrorCodeByDeniedMeeting[meetingID]),
+		Now:                  c.Now,
+	}
 	if !out.Exists {
 		return out
 	}
@@ -351,7 +400,15 @@ func (c MeetingContext) phaseTranslationKey() string {
 
 // PersonRowOf converts a participant to a PersonRow.
 func PersonRowOf(p meeting.Participant) device.PersonRow {
-	return device.PersonRow{ID: p.Person, Name: p.Name, Honorific: p.Honorific, Position: p.Position, Unit: p.Unit, IsProjector: p.HasRole(meeting.Projector), Precedence: p.Order}
+	return device.PersonRow{
+		ID:          p.Person,
+		Name:        p.Name,
+		Honorific:   p.Honorific,
+		Position:    p.Position,
+		Unit:        p.Unit,
+		IsProjector: p.HasRole(meeting.Projector),
+		Precedence:  p.Order,
+	}
 }
 
 // ParticipantsByPrecedence returns a meeting's participants sorted by precedence, name and ID.
@@ -387,7 +444,10 @@ func IsSittingLeftOpen(m protocol.MeetingSummary, now time.Time) bool {
 	if began.IsZero() {
 		began = m.Starts
 	}
-	return IsSittingInProgress(meeting.Phase(m.Phase)) && !IsScheduledToday(m, now) && !began.IsZero() && now.Sub(began) > maxSittingDuration
+	return IsSittingInProgress(meeting.Phase(m.Phase)) &&
+		!IsScheduledToday(m, now) &&
+		!began.IsZero() &&
+		now.Sub(began) > maxSittingDuration
 }
 
 // IsScheduledToday reports whether today, in local time, is one of the meeting's scheduled days.

@@ -20,7 +20,12 @@ func (c MeetingContext) ForPeople() MeetingContext {
 	s.Layers = nil
 	s.Secretariat = nil
 	s.Scripts = nil
-	return MeetingContext{View: session.View{Me: c.View.Me, Roster: c.View.Roster, Memo: c.View.Memo}, ID: c.ID, State: s, Me: c.Me}
+	return MeetingContext{
+		View:  session.View{Me: c.View.Me, Roster: c.View.Roster, Memo: c.View.Memo},
+		ID:    c.ID,
+		State: s,
+		Me:    c.Me,
+	}
 }
 
 // ForDecisions is like ForPeople, and also keeps the roll call and the items' contents without their presented pages.
@@ -43,7 +48,11 @@ func (c MeetingContext) WithoutBallots() MeetingContext {
 	out := c.ForDecisions()
 	out.lacksBallots = true
 	if !c.lacksBallots {
-		out.State.Contents = firstEqualContents.Get(c.View.Memo, c.ID+" without ballots", contentsWithoutBallots.Get(c.View.Memo, c.ID, out.State.Contents))
+		out.State.Contents = firstEqualContents.Get(
+			c.View.Memo,
+			c.ID+" without ballots",
+			contentsWithoutBallots.Get(c.View.Memo, c.ID, out.State.Contents),
+		)
 	}
 	return out
 }

@@ -16,7 +16,13 @@ import (
 
 func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	now := v.Now(deviceTime)
-	out := MeetingsView{Status: SyncStatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.IsSecretary(), Maintenance: maintenanceAlerts(v)}
+	out := MeetingsView{
+		Status:      SyncStatusOf(v),
+		Me:          device.NewPersonRow(v.Me),
+		Loaded:      v.MeetingListLoaded,
+		CanCreate:   v.Me.IsSecretary(),
+		Maintenance: maintenanceAlerts(v),
+	}
 	year, month, day := now.Local().Date()
 	out.CanAdminister = v.Me.Admin
 	out.Today = time.Date(year, month, day, 0, 0, 0, 0, time.Local)
@@ -25,11 +31,21 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	out.RoomRequests = v.RoomRequests
 	out.ExportRequests = v.ExportRequests
 	out.NeedsSetup = v.Me.Admin && len(v.Roster.Org.IssuingBody("").Documents) == 0
-	in := listInput{Listed: v.MeetingList, OtherRooms: v.OtherRoomMeetings, People: v.Roster.People, Me: v.Me.ID,
-		Minute: now.Truncate(time.Minute), Loaded: map[string]loadedMeeting{}}
+	in := listInput{
+		Listed:     v.MeetingList,
+		OtherRooms: v.OtherRoomMeetings,
+		People:     v.Roster.People,
+		Me:         v.Me.ID,
+		Minute:     now.Truncate(time.Minute),
+		Loaded:     map[string]loadedMeeting{},
+	}
 	for id := range v.Meetings {
 		if c := NewMeetingContext(v, id, deviceTime); c.State.Exists() {
-			in.Loaded[id] = loadedMeeting{c.pendingOpinions(), c.invitation(), v.NotesLoaded[id] && c.isUpcoming() && c.lastViewedAt().IsZero()}
+			in.Loaded[id] = loadedMeeting{
+				c.pendingOpinions(),
+				c.invitation(),
+				v.NotesLoaded[id] && c.isUpcoming() && c.lastViewedAt().IsZero(),
+			}
 		}
 	}
 	rows := groupedMeetings.Get(v.Memo, "", in)
@@ -135,10 +151,24 @@ func meetingIDToAutoOpen(v MeetingsView) string {
 
 // NewMeetingRow returns the row of a list entry.
 func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
-	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
-		PhaseKey: MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items, Body: m.Body, HostUnit: m.HostUnit,
-		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now), IsUnitDraft: m.IsUnitDraft, WasMoved: m.WasMoved,
-		FormOfAddress: m.FormOfAddress}
+	row := MeetingRow{
+		ID:            m.ID,
+		Title:         m.Title,
+		Kind:          m.Kind,
+		Place:         m.Place,
+		Phase:         meeting.Phase(m.Phase),
+		PhaseKey:      MessageKeyByPhase[meeting.Phase(m.Phase)],
+		Starts:        m.Starts,
+		Ends:          m.Ends,
+		ItemCount:     m.Items,
+		Body:          m.Body,
+		HostUnit:      m.HostUnit,
+		StartsToday:   sameDay(m.Starts, now),
+		StaleSitting:  IsSittingLeftOpen(m, now),
+		IsUnitDraft:   m.IsUnitDraft,
+		WasMoved:      m.WasMoved,
+		FormOfAddress: m.FormOfAddress,
+	}
 	if m.IsPostponed {
 		row.PhaseKey = postponedMessageKey
 	}

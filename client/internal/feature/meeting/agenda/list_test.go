@@ -16,11 +16,21 @@ import (
 func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 	ward := protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
 	at := func(id, place string, after time.Duration) protocol.MeetingSummary {
-		return protocol.MeetingSummary{ID: id, Title: id, Place: place, Phase: "published", Starts: agendatest.CommandTime.Add(after), RSVP: "coming"}
+		return protocol.MeetingSummary{
+			ID:     id,
+			Title:  id,
+			Place:  place,
+			Phase:  "published",
+			Starts: agendatest.CommandTime.Add(after),
+			RSVP:   "coming",
+		}
 	}
 	v := session.View{
-		MeetingList:       []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
-		OtherRoomMeetings: []protocol.OtherRoomMeeting{{Room: ward, Meeting: at("second", "Hội trường tầng 2", 2*time.Hour)}, {Room: ward, Meeting: at("fourth", "", 96*time.Hour)}},
+		MeetingList: []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
+		OtherRoomMeetings: []protocol.OtherRoomMeeting{
+			{Room: ward, Meeting: at("second", "Hội trường tầng 2", 2*time.Hour)},
+			{Room: ward, Meeting: at("fourth", "", 96*time.Hour)},
+		},
 	}
 	seen := func() (ids, places []string, all MeetingsView) {
 		all = meetingsView(v, agendatest.CommandTime)
@@ -38,7 +48,11 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 		t.Errorf("places: %q", places)
 	}
 	m := all.Upcoming[1]
-	if m.IsInCurrentRoom() || m.OtherRoom != ward || !m.StartsToday || m.Invitation.Answer.Reply != "coming" || !all.Upcoming[0].IsInCurrentRoom() {
+	if m.IsInCurrentRoom() ||
+		m.OtherRoom != ward ||
+		!m.StartsToday ||
+		m.Invitation.Answer.Reply != "coming" ||
+		!all.Upcoming[0].IsInCurrentRoom() {
 		t.Errorf("elsewhere: %+v", m)
 	}
 	if all.AutoOpenID != "" {

@@ -57,7 +57,10 @@ func clockAlert(v session.View) ClockAlert {
 }
 
 var backupMessageKeys = map[string]string{
-	"late": "maintenance.backup_late", "missing": "maintenance.backup_missing", "full": "maintenance.backup_full", "denied": "maintenance.backup_denied",
+	"late":    "maintenance.backup_late",
+	"missing": "maintenance.backup_missing",
+	"full":    "maintenance.backup_full",
+	"denied":  "maintenance.backup_denied",
 }
 
 // BackupMessageKey returns the translation key for a problem of the backups, such as "full".
@@ -97,7 +100,8 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 	for _, m := range v.Meetings {
 		for _, c := range m.Contents {
 			for _, d := range c.Documents {
-				if slices.ContainsFunc(d.Versions, func(x meeting.Version) bool { return slices.Contains(u.Damaged, x.Hash) }) && !slices.Contains(out.DamagedTitles, d.Title) {
+				if slices.ContainsFunc(d.Versions, func(x meeting.Version) bool { return slices.Contains(u.Damaged, x.Hash) }) &&
+					!slices.Contains(out.DamagedTitles, d.Title) {
 					out.DamagedTitles = append(out.DamagedTitles, d.Title)
 				}
 			}

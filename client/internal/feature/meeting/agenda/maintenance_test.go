@@ -19,14 +19,23 @@ func TestMaintenanceAlerts(t *testing.T) {
 	}
 	a := strings.Repeat("a", 64)
 	b := strings.Repeat("b", 64)
-	content := meeting.Content{Documents: []meeting.Document{{Title: "Tờ trình", Versions: []meeting.Version{{Hash: a}, {Hash: "newer"}}}, {Title: "Phụ lục", Versions: []meeting.Version{{Hash: "c"}}}}}
+	content := meeting.Content{
+		Documents: []meeting.Document{
+			{Title: "Tờ trình", Versions: []meeting.Version{{Hash: a}, {Hash: "newer"}}},
+			{Title: "Phụ lục", Versions: []meeting.Version{{Hash: "c"}}},
+		},
+	}
 	last := time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC)
 	v := session.View{
 		Meetings:    map[string]meeting.State{"m": {Contents: map[meeting.ItemID]meeting.Content{"i": content}}},
 		Maintenance: &protocol.MaintenanceAlerts{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last},
 	}
 	got := maintenanceAlerts(v)
-	if got.BackupMessageKey != "maintenance.backup_failed" || !got.LastBackup.Equal(last) || !got.CertificateDeadline.Equal(last) || got.DamagedDocuments != 2 || !slices.Equal(got.DamagedTitles, []string{"Tờ trình"}) {
+	if got.BackupMessageKey != "maintenance.backup_failed" ||
+		!got.LastBackup.Equal(last) ||
+		!got.CertificateDeadline.Equal(last) ||
+		got.DamagedDocuments != 2 ||
+		!slices.Equal(got.DamagedTitles, []string{"Tờ trình"}) {
 		t.Errorf("%+v", got)
 	}
 }

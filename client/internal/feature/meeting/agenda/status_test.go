@@ -12,8 +12,10 @@ func TestDownloadCounterOmitsABlockedFile(t *testing.T) { // [A23]
 	c := MeetingContext{
 		State: meeting.State{Contents: map[meeting.ItemID]meeting.Content{"i": {Documents: []meeting.Document{
 			{Versions: []meeting.Version{{Number: 1, Hash: "blocked"}}}, {Versions: []meeting.Version{{Number: 1, Hash: "plain"}}}}}}},
-		View: session.View{WithheldDocuments: map[session.DocumentRef]bool{{Item: "i", Hash: "blocked"}: true},
-			DownloadProgressByHash: map[string]session.DownloadProgress{"blocked": {TotalPages: 2}}},
+		View: session.View{
+			WithheldDocuments:      map[session.DocumentRef]bool{{Item: "i", Hash: "blocked"}: true},
+			DownloadProgressByHash: map[string]session.DownloadProgress{"blocked": {TotalPages: 2}},
+		},
 	}
 	if got := c.Status().TotalDocuments; got != 1 {
 		t.Errorf("%d documents are counted, want 1", got)

@@ -37,10 +37,13 @@ func TestAlarmRingsAtKnownInstantsAndEachMinuteOfTheServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const s = time.Second
 		server := time.Now().Add(10 * s) // a bubble starts at a full minute
-		d := &reconcilingDevice{start: time.Now(), view: session.View{ConnState: session.ConnLive, ClockOffset: 10 * s,
-			Outbox: []replica.OutboxCommand{{Command: meeting.RequestFloor{}, At: server}},
+		d := &reconcilingDevice{start: time.Now(), view: session.View{
+			ConnState:   session.ConnLive,
+			ClockOffset: 10 * s,
+			Outbox:      []replica.OutboxCommand{{Command: meeting.RequestFloor{}, At: server}},
 			Meetings: map[string]meeting.State{"m": {Contents: map[meeting.ItemID]meeting.Content{
-				"i": {Votes: []meeting.Voting{{Deadline: server.Add(75 * s)}}}}}}}}
+				"i": {Votes: []meeting.Voting{{Deadline: server.Add(75 * s)}}}}}},
+		}}
 		svc := New(d)
 		d.MarkChanged()
 		time.Sleep(2 * time.Minute)

@@ -138,7 +138,10 @@ func readingListView(v session.View, deviceTime time.Time) ReadingListView {
 
 // isUpcoming reports whether the meeting is published and not over.
 func (c MeetingContext) isUpcoming() bool {
-	return c.State.Exists() && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed && !wasNeverOpened(MeetingRow{Phase: c.State.Phase, Starts: c.State.Starts, Ends: c.State.Ends}, c.Now)
+	return c.State.Exists() &&
+		c.State.Phase != meeting.Draft &&
+		c.State.Phase != meeting.Closed &&
+		!wasNeverOpened(MeetingRow{Phase: c.State.Phase, Starts: c.State.Starts, Ends: c.State.Ends}, c.Now)
 }
 
 // lastViewedAt returns when the user last viewed the meeting, or zero if never.
@@ -209,7 +212,9 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
 		duty := c.userResponsibilityForItem(id)
-		if duty == "" || !c.State.MaySeeItem(c.Me, id) || i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended {
+		if duty == "" ||
+			!c.State.MaySeeItem(c.Me, id) ||
+			i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended {
 			continue
 		}
 		for _, d := range c.State.Contents[id].Documents {

@@ -101,7 +101,9 @@ func (svc *Service) IsInOtherSitting(meetingID string) bool {
 	login := svc.device.CurrentLogin()
 	v := svc.device.SessionView()
 	now := svc.device.Now()
-	return isInOtherSitting(NewMeetingContext(v, meetingID, now), func(id string) bool { return login != nil && login.IsMeetingDisplayed(id) })
+	return isInOtherSitting(NewMeetingContext(v, meetingID, now), func(id string) bool {
+		return login != nil && login.IsMeetingDisplayed(id)
+	})
 }
 
 func isInOtherSitting(c MeetingContext, isDisplayed func(meetingID string) bool) bool {

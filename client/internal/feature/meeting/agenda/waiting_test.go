@@ -31,8 +31,18 @@ func TestOnlyChairIsToldWhatWaits(t *testing.T) {
 	m.MustExecute("van", meeting.PrepareVote{Item: "1", Vote: "v", Plan: plan})
 	m.MustExecute("tuong", meeting.OpenVote{Item: "1", Vote: "v"})
 	for who, want := range map[meeting.PersonID]WaitingForChair{
-		"tuong": {Meeting: "m", ItemNumber: "1", RequestsToSpeak: 2, PointsOfOrder: 1, NextSpeaker: "Ngân", Questions: 1, PresenterRequests: 1, VoteOpen: true, VoterCount: 1},
-		"ngan":  {}, "van": {},
+		"tuong": {
+			Meeting:           "m",
+			ItemNumber:        "1",
+			RequestsToSpeak:   2,
+			PointsOfOrder:     1,
+			NextSpeaker:       "Ngân",
+			Questions:         1,
+			PresenterRequests: 1,
+			VoteOpen:          true,
+			VoterCount:        1,
+		},
+		"ngan": {}, "van": {},
 	} {
 		if got := NewMeetingContext(m.View(who), "m", agendatest.CommandTime).WaitingForChair(); got != want {
 			t.Errorf("%s: %+v, want %+v", who, got, want)

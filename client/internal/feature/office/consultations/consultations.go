@@ -48,14 +48,19 @@ func (svc *Service) Consultation(id string) View {
 // Extend moves the deadline to the given number of working days after the current one.
 func (svc *Service) Extend(id string, workdays int) error {
 	v := svc.device.SessionView()
-	return svc.device.Submit(id, meeting.ExtendConsultation{Until: meeting.ConsultationDeadline(v.Roster.DaysOff, v.Meetings[id].Ends, workdays)})
+	return svc.device.Submit(id, meeting.ExtendConsultation{
+		Until: meeting.ConsultationDeadline(v.Roster.DaysOff, v.Meetings[id].Ends, workdays),
+	})
 }
 
 // UploadAnswerFile uploads a file for the user's answer. done is called on success, on any goroutine. Until then, and
 // after a failure, AnswerUploads lists the upload.
 func (svc *Service) UploadAnswerFile(id string, f desk.File, done func(secretariat.AnswerFile, desk.Upload)) {
 	svc.uploads.UploadFile(uuid.NewString(), uploadPurpose(id), f, func(r protocol.UploadResponse) error {
-		done(secretariat.AnswerFile{File: official.File{Hash: r.Hash, Pages: r.Pages, Bytes: r.Bytes}, Name: r.Name}, desk.Upload{}.Finished(r))
+		done(
+			secretariat.AnswerFile{File: official.File{Hash: r.Hash, Pages: r.Pages, Bytes: r.Bytes}, Name: r.Name},
+			desk.Upload{}.Finished(r),
+		)
 		return nil
 	})
 }

@@ -38,7 +38,14 @@ type Draft struct {
 // Draft returns the content of a consultation, or the defaults if id is "".
 func (d Desk) Draft(id string) Draft {
 	s := d.device.SessionView().Meetings[id]
-	out := Draft{Body: s.Body, PlanConsultation: meeting.PlanConsultation{Title: s.Title, Note: s.Consultation.Note, Workdays: cmp.Or(s.Consultation.Workdays, DefaultWorkdays)}}
+	out := Draft{
+		Body: s.Body,
+		PlanConsultation: meeting.PlanConsultation{
+			Title:    s.Title,
+			Note:     s.Consultation.Note,
+			Workdays: cmp.Or(s.Consultation.Workdays, DefaultWorkdays),
+		},
+	}
 	for _, v := range s.ConsultationQuestions() {
 		out.Questions = append(out.Questions, v.Plan.Question)
 		out.Rule = v.Plan.Poll.Rule
@@ -75,7 +82,9 @@ func (d Desk) Rules(body org.BodyID) (out []poll.Rule) {
 func (d Desk) Save(id string, f Draft) (string, error) {
 	if id == "" {
 		id = uuid.NewString()
-		err := d.device.Submit(id, meeting.Create{Description: meeting.Description{Title: f.Title, Purpose: meeting.ForOpinions, Body: f.Body}})
+		err := d.device.Submit(id, meeting.Create{
+			Description: meeting.Description{Title: f.Title, Purpose: meeting.ForOpinions, Body: f.Body},
+		})
 		if err != nil {
 			return "", err
 		}
@@ -160,11 +169,17 @@ func (d Desk) Offers(meetingID string) (out []Row) {
 		isCalledOff := slices.ContainsFunc(v.MeetingList, func(o protocol.MeetingSummary) bool {
 			return o.ID == status.ReportedIn && o.Cancelled+o.Discarded != ""
 		})
-		isOnAgenda := slices.ContainsFunc(target.Agenda, func(item meeting.ItemID) bool { return target.ItemDetails(item).Title == announcementTitle(m.Title) })
+		isOnAgenda := slices.ContainsFunc(target.Agenda, func(item meeting.ItemID) bool {
+			return target.ItemDetails(item).Title == announcementTitle(m.Title)
+		})
 		wasTakenOff := status.ReportedIn == meetingID && !slices.ContainsFunc(target.Agenda, isAnnouncement)
 		isOfOtherBody := m.Body != "" && target.Body != "" && m.Body != target.Body
-		if !isOfOtherBody && status.Stage == string(meeting.StageClosed) && slices.Contains(m.Roles, string(meeting.Secretary)) && now.Sub(m.Since) < offerPeriod &&
-			!isOnAgenda && (status.ReportedIn == "" || isCalledOff || wasTakenOff) {
+		if !isOfOtherBody &&
+			status.Stage == string(meeting.StageClosed) &&
+			slices.Contains(m.Roles, string(meeting.Secretary)) &&
+			now.Sub(m.Since) < offerPeriod &&
+			!isOnAgenda &&
+			(status.ReportedIn == "" || isCalledOff || wasTakenOff) {
 			out = append(out, buildRow(m, false, now))
 		}
 	}
@@ -201,13 +216,27 @@ func (r Row) NotPassed() int {
 func (d Desk) AddToAgenda(meetingID string, offer Row, done func(error)) {
 	item := meeting.ItemID(announcementItemPrefix + uuid.NewString())
 	d.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		err := s.Send(ctx, session.Command(meetingID, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: announcementTitle(offer.Title)}}), nil)
+		err := s.Send(
+			ctx,
+			session.Command(meetingID, meeting.AddItem{
+				ID:      item,
+				Type:    meeting.ItemReport,
+				Details: meeting.ItemDetails{Title: announcementTitle(offer.Title)},
+			}),
+			nil,
+		)
 		if err == nil {
 			err = s.Send(ctx, session.Command(offer.ID, meeting.ReportConsultation{Meeting: meetingID}), nil)
 		}
 		if err == nil && offer.SummaryHash != "" {
-			err = s.Send(ctx, session.Command(meetingID, meeting.AttachDocument{Item: item, Document: "summary", Title: offer.SummaryTitle, Type: "Báo cáo",
-				Hash: offer.SummaryHash, Name: protocol.FileNameParts{Kind: protocol.DraftOpinions}.Name("pdf")}), nil)
+			err = s.Send(ctx, session.Command(meetingID, meeting.AttachDocument{
+				Item:     item,
+				Document: "summary",
+				Title:    offer.SummaryTitle,
+				Type:     "Báo cáo",
+				Hash:     offer.SummaryHash,
+				Name:     protocol.FileNameParts{Kind: protocol.DraftOpinions}.Name("pdf"),
+			}), nil)
 		}
 		if err == nil && offer.NotPassed() > 0 {
 			err = d.referToMeeting(ctx, s, offer.ID, meetingID)

@@ -145,7 +145,10 @@ func (v View) IsDraft() bool {
 // BuildView returns the view of the consultation in c.
 func BuildView(c agenda.MeetingContext) View {
 	s := c.State
-	out := View{Status: agenda.SyncStatusOf(c.View), UnavailableErrorCode: device.TranslatableErrorCode(c.View.ErrorCodeByDeniedMeeting[c.ID])}
+	out := View{
+		Status:               agenda.SyncStatusOf(c.View),
+		UnavailableErrorCode: device.TranslatableErrorCode(c.View.ErrorCodeByDeniedMeeting[c.ID]),
+	}
 	content, loaded := s.Contents[meeting.ConsultationItem]
 	if !loaded || s.Purpose != meeting.ForOpinions {
 		return out
@@ -164,7 +167,8 @@ func BuildView(c agenda.MeetingContext) View {
 	}
 	out.IsSecretary = me.HasRole(meeting.Secretary)
 	out.IsLeader = me.HasRole(meeting.Chair)
-	hasOpened := slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return !v.Opened.IsZero() }) // in another stream than Sent
+	// in another stream than Sent
+	hasOpened := slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return !v.Opened.IsZero() })
 	out.IsAsked = me.Member && !out.Sent.At.IsZero() && hasOpened && content.RecusalReason(c.Me) == ""
 	out.AcceptsAnswers = s.AcceptsAnswers(c.CalendarTime())
 	out.HasAnswered = s.HasAnswered(c.Me)
@@ -183,7 +187,9 @@ func BuildView(c agenda.MeetingContext) View {
 		out.TakenOverBy = c.PersonName(by)
 		out.TakenOverAt = s.TakenOver.At
 	}
-	out.CanClose = (out.IsSecretary || out.IsLeader) && out.Stage == meeting.StageOpen && len(s.AwaitedMembers(c.View.Roster.RemovedPersonIDs)) == 0
+	out.CanClose = (out.IsSecretary || out.IsLeader) &&
+		out.Stage == meeting.StageOpen &&
+		len(s.AwaitedMembers(c.View.Roster.RemovedPersonIDs)) == 0
 	for _, d := range content.Documents {
 		if row := c.BuildDocumentRow(meeting.ConsultationItem, d); d.AddedAfterClose {
 			out.AnswerDocuments = append(out.AnswerDocuments, row)
@@ -208,7 +214,11 @@ func buildMembers(c agenda.MeetingContext) (out []Member) {
 	answers := c.State.Secretariat[meeting.ConsultationItem].Answers
 	for _, who := range c.State.ConsultedMembers() {
 		p, _ := c.State.Person(who)
-		m := Member{PersonRow: agenda.PersonRowOf(p), HasAnswered: c.State.HasAnswered(who), HasLeft: !c.State.People[who].Member || c.View.Roster.RemovedPersonIDs[who]}
+		m := Member{
+			PersonRow:   agenda.PersonRowOf(p),
+			HasAnswered: c.State.HasAnswered(who),
+			HasLeft:     !c.State.People[who].Member || c.View.Roster.RemovedPersonIDs[who],
+		}
 		m.CanRejoin = m.HasLeft && !c.View.Roster.RemovedPersonIDs[who]
 		m.RecusalReason = c.State.Contents[meeting.ConsultationItem].RecusalReason(who)
 		m.Answer, _ = answers.Find(who, false)
@@ -233,8 +243,12 @@ func hasUnsentCommand(c agenda.MeetingContext) bool {
 }
 
 var stageKeys = map[meeting.ConsultationStage]string{
-	meeting.StageDraft: "consultation.stage_draft", meeting.StageReturned: "consultation.stage_returned", meeting.StageSubmitted: "consultation.stage_submitted",
-	meeting.StageOpen: "consultation.stage_open", meeting.StageClosed: "consultation.stage_closed", meeting.StageCancelled: "consultation.stage_cancelled",
+	meeting.StageDraft:     "consultation.stage_draft",
+	meeting.StageReturned:  "consultation.stage_returned",
+	meeting.StageSubmitted: "consultation.stage_submitted",
+	meeting.StageOpen:      "consultation.stage_open",
+	meeting.StageClosed:    "consultation.stage_closed",
+	meeting.StageCancelled: "consultation.stage_cancelled",
 }
 
 // StageTranslationKey returns the key of a stage's name, or "" for an unknown stage.

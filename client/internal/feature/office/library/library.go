@@ -112,14 +112,24 @@ func (svc *Service) HasShelves() bool { return len(svc.device.SessionView().Shel
 // Shelves returns the shared shelf and the user's private shelf.
 func (svc *Service) Shelves() (shared, private Shelf) {
 	v := svc.device.SessionView()
-	return svc.buildShelf(v, meeting.SharedShelfID, meeting.ForLibrary), svc.buildShelf(v, meeting.PrivateShelfID(v.Me.ID), meeting.ForPrivateLibrary)
+	return svc.buildShelf(v, meeting.SharedShelfID, meeting.ForLibrary), svc.buildShelf(
+		v,
+		meeting.PrivateShelfID(v.Me.ID),
+		meeting.ForPrivateLibrary,
+	)
 }
 
 func (svc *Service) buildShelf(v session.View, id string, purpose meeting.Purpose) Shelf {
 	c := agenda.NewMeetingContext(v, id, svc.device.Now())
 	isListed := slices.ContainsFunc(v.NonMeetings, func(m protocol.MeetingSummary) bool { return m.ID == id })
-	out := Shelf{Status: agenda.SyncStatusOf(v), ID: id, IsPrivate: purpose == meeting.ForPrivateLibrary,
-		Loaded: c.State.Exists() || v.MeetingListLoaded && !isListed, UsedBytes: c.State.UsedBytes(), QuotaBytes: purpose.QuotaBytes()}
+	out := Shelf{
+		Status:     agenda.SyncStatusOf(v),
+		ID:         id,
+		IsPrivate:  purpose == meeting.ForPrivateLibrary,
+		Loaded:     c.State.Exists() || v.MeetingListLoaded && !isListed,
+		UsedBytes:  c.State.UsedBytes(),
+		QuotaBytes: purpose.QuotaBytes(),
+	}
 	out.CanEdit = out.Loaded && (out.IsPrivate || v.Me.IsSecretary())
 	out.CanUpload = out.CanEdit && isListed
 	byParent := map[meeting.ItemID][]Folder{}
@@ -141,8 +151,13 @@ func (svc *Service) buildShelf(v session.View, id string, purpose meeting.Purpos
 
 func buildFolder(c agenda.MeetingContext, id meeting.ItemID, uploads []desk.Upload) Folder {
 	item := c.State.Items[id]
-	f := Folder{ID: id, Parent: item.Parent, Title: c.State.ItemDetails(id).Title, Audience: Audience{item.Restricted, item.Audience},
-		KeptOffline: c.View.OfflineFolders[protocol.ItemStream(c.ID, string(cmp.Or(item.Parent, id)))]}
+	f := Folder{
+		ID:          id,
+		Parent:      item.Parent,
+		Title:       c.State.ItemDetails(id).Title,
+		Audience:    Audience{item.Restricted, item.Audience},
+		KeptOffline: c.View.OfflineFolders[protocol.ItemStream(c.ID, string(cmp.Or(item.Parent, id)))],
+	}
 	for _, d := range c.State.Contents[id].Documents {
 		f.Documents = append(f.Documents, c.BuildDocumentRow(id, d))
 	}
@@ -177,8 +192,14 @@ func (svc *Service) AddFolder(shelfID string, parent meeting.ItemID, title strin
 		svc.device.OpenMeeting(shelfID)
 	}
 	id := meeting.ItemID(uuid.NewString())
-	return id, svc.device.Submit(shelfID, meeting.AddItem{ID: id, Parent: parent, Type: meeting.ItemOther,
-		Details: meeting.ItemDetails{Title: title}, Restricted: audience.Restricted, Audience: audience.People})
+	return id, svc.device.Submit(shelfID, meeting.AddItem{
+		ID:         id,
+		Parent:     parent,
+		Type:       meeting.ItemOther,
+		Details:    meeting.ItemDetails{Title: title},
+		Restricted: audience.Restricted,
+		Audience:   audience.People,
+	})
 }
 
 // KeepOffline sets whether this device downloads all documents of a top-level folder and its subfolders.

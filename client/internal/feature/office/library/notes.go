@@ -42,7 +42,12 @@ func cachedNotes(s *session.Session) NoteList {
 	out := NoteList{CachedOnly: true}
 	for _, summary := range slices.Concat(v.NonMeetings, v.MeetingList) {
 		m, _ := s.CachedMeeting(summary.ID)
-		source := notesummary.Source{State: m, Person: v.Me.ID, Notes: s.CachedNotes(summary.ID), Erased: v.Roster.ErasedFiles}
+		source := notesummary.Source{
+			State:  m,
+			Person: v.Me.ID,
+			Notes:  s.CachedNotes(summary.ID),
+			Erased: v.Roster.ErasedFiles,
+		}
 		if overview, ok := source.Overview(summary); ok {
 			out.Meetings = append(out.Meetings, overview)
 		}

@@ -51,7 +51,10 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 	for i := len(all) - 1; i >= 0 && len(options.RecentAssignees) < maxRecentAssignees; i-- {
 		who := all[i].Assignee.Person
 		p, exists := v.Roster.People[who]
-		if exists && all[i].MayActAsAssigner(v.Me.ID) && who != v.Me.ID && !slices.ContainsFunc(options.RecentAssignees, func(u device.PersonRow) bool { return u.ID == who }) {
+		if exists &&
+			all[i].MayActAsAssigner(v.Me.ID) &&
+			who != v.Me.ID &&
+			!slices.ContainsFunc(options.RecentAssignees, func(u device.PersonRow) bool { return u.ID == who }) {
 			options.RecentAssignees = append(options.RecentAssignees, device.NewPersonRow(p))
 		}
 	}
@@ -61,7 +64,8 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 // canAssignInOwnName reports whether the user may assign tasks as the assigner. As on the server, the user must chair
 // one of the room's meetings or be a secretary of the room.
 func canAssignInOwnName(v session.View) bool {
-	return v.Me.IsSecretary() || slices.ContainsFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
+	return v.Me.IsSecretary() ||
+		slices.ContainsFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
 }
 
 func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {
@@ -71,7 +75,10 @@ func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {
 		}
 		for _, p := range m.People {
 			who, exists := v.Roster.People[p.Person]
-			if exists && p.HasRole(meeting.Chair) && p.Person != v.Me.ID && !slices.ContainsFunc(out, func(o device.PersonRow) bool { return o.ID == p.Person }) {
+			if exists &&
+				p.HasRole(meeting.Chair) &&
+				p.Person != v.Me.ID &&
+				!slices.ContainsFunc(out, func(o device.PersonRow) bool { return o.ID == p.Person }) {
 				out = append(out, device.NewPersonRow(who))
 			}
 		}
@@ -103,12 +110,17 @@ func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 // task from a restricted agenda item, it is only the people who may see that item; the user must pick anyone else by
 // hand.
 func assigneeCandidates(room roster.State, item meeting.AgendaItem) []roster.Person {
-	return slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool { return item.Restricted && !slices.Contains(item.Audience, p.ID) })
+	return slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool {
+		return item.Restricted && !slices.Contains(item.Audience, p.ID)
+	})
 }
 
 // ParseTaskSentence extracts the assignee, helpers and deadline from a sentence that the user is typing. The source
 // argument says where the task comes from. Values that are not found are empty.
-func (svc *Service) ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
+func (svc *Service) ParseTaskSentence(
+	sentence string,
+	source task.Source,
+) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
 	v := svc.device.SessionView()
 	today := svc.today()
 	all := task.ProposeFromConclusion(sentence, assigneeCandidates(v.Roster, v.Meetings[source.Meeting].Items[source.Item]), today)

@@ -34,8 +34,16 @@ func TestUnreadTasks(t *testing.T) {
 	}
 	later := now.Add(time.Hour)
 	v.Tasks = task.Apply(v.Tasks,
-		task.Event{By: "tuong", At: later, Body: task.Answered{Ref: task.Ref{Task: "soon"}, Message: task.Message{Step: "a1", Text: "Đúng vậy"}}},
-		task.Event{By: "ngan", At: later, Body: task.Reported{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: "r1", Text: "Đang làm"}}})
+		task.Event{
+			By:   "tuong",
+			At:   later,
+			Body: task.Answered{Ref: task.Ref{Task: "soon"}, Message: task.Message{Step: "a1", Text: "Đúng vậy"}},
+		},
+		task.Event{
+			By:   "ngan",
+			At:   later,
+			Body: task.Reported{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: "r1", Text: "Đang làm"}},
+		})
 	d.SetView(v)
 	if got := news(a); got != "soon " {
 		t.Errorf("new is %q", got)
@@ -91,7 +99,11 @@ func TestAssignedTasksByUnit(t *testing.T) {
 		return out
 	}
 	for want, in := range map[string]AssignedTaskQuery{
-		": judge asks theirs;": {}, ": theirs;": {Status: FilterLate}, ": judge asks;": {Status: FilterNeedsAction}, "": {Status: FilterFinished}, ": asks;": {Search: "ask", GroupBy: ByMeeting},
+		": judge asks theirs;": {},
+		": theirs;":            {Status: FilterLate},
+		": judge asks;":        {Status: FilterNeedsAction},
+		"":                     {Status: FilterFinished},
+		": asks;":              {Search: "ask", GroupBy: ByMeeting},
 	} {
 		if got := said(in); got != want {
 			t.Errorf("%+v: %q, want %q", in, got, want)
@@ -99,7 +111,14 @@ func TestAssignedTasksByUnit(t *testing.T) {
 	}
 	units := task.NewList(
 		task.Task{ID: "a", Description: "a", Assigner: task.Party{Person: "ngan"}, Assignee: task.Party{Person: "x", Unit: "Sở Xây dựng"}},
-		task.Task{ID: "b", Description: "b", Due: "2027-01-04", Assigner: task.Party{Person: "ngan"}, Assignee: task.Party{Person: "y", Unit: "Sở Tài chính"}, State: task.Accepted})
+		task.Task{
+			ID:          "b",
+			Description: "b",
+			Due:         "2027-01-04",
+			Assigner:    task.Party{Person: "ngan"},
+			Assignee:    task.Party{Person: "y", Unit: "Sở Tài chính"},
+			State:       task.Accepted,
+		})
 	v := sampleView()
 	v.Tasks = units
 	a = New(devicetest.New(t, v, now), nil)
@@ -119,7 +138,11 @@ func TestCanAssignTasks(t *testing.T) {
 	}
 	v.MeetingList = nil
 	v.Me.Admin = true
-	v.Roster.People = map[roster.PersonID]roster.Person{"van": {ID: "van", Name: "Lê Văn"}, "tc": {ID: "tc", Name: "Sở Tài chính"}, "wall": {ID: "wall", Kind: roster.KindProjector}}
+	v.Roster.People = map[roster.PersonID]roster.Person{
+		"van":  {ID: "van", Name: "Lê Văn"},
+		"tc":   {ID: "tc", Name: "Sở Tài chính"},
+		"wall": {ID: "wall", Kind: roster.KindProjector},
+	}
 	a := New(devicetest.New(t, v, now), nil)
 	g := a.TaskAssignOptions()
 	if !g.CanAssignInOwnName || len(g.People) != 2 || len(g.RecentAssignees) != 1 || g.RecentAssignees[0].ID != "van" {

@@ -167,7 +167,12 @@ func (svc *Service) onUploaded(stepKey, uploadID string, response protocol.Uploa
 		for i := range p.files {
 			if p.files[i].id == uploadID {
 				p.files[i].response = response
-				p.files[i].uploadedFile = task.File{Hash: response.Hash, Name: response.Name, Pages: response.Pages, Bytes: response.Bytes}
+				p.files[i].uploadedFile = task.File{
+					Hash:  response.Hash,
+					Name:  response.Name,
+					Pages: response.Pages,
+					Bytes: response.Bytes,
+				}
 			}
 		}
 	}
@@ -184,7 +189,9 @@ func (svc *Service) sendIfReady(stepKey string) {
 		return
 	}
 	send := p.send
-	isIncomplete := slices.ContainsFunc(p.files, func(f attachment) bool { return len(f.response.Omissions)+f.response.MissingTextCount > 0 })
+	isIncomplete := slices.ContainsFunc(p.files, func(f attachment) bool {
+		return len(f.response.Omissions)+f.response.MissingTextCount > 0
+	})
 	p.send = nil
 	svc.mu.Unlock()
 	if _, err := svc.SendStep(stepKey, send); err != nil {

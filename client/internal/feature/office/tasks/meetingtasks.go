@@ -91,7 +91,13 @@ func (svc *Service) findMeetingTask(id task.ID) (found task.Task, ok bool) {
 
 func (s taskRowContext) buildReadOnlyRow(t task.Task) TaskRow {
 	r := s.buildRow(t)
-	return TaskRow{Task: r.Task, Overdue: r.Overdue, DaysFromDeadline: r.DaysFromDeadline, NeedsRevision: r.NeedsRevision, IsReadOnly: true}
+	return TaskRow{
+		Task:             r.Task,
+		Overdue:          r.Overdue,
+		DaysFromDeadline: r.DaysFromDeadline,
+		NeedsRevision:    r.NeedsRevision,
+		IsReadOnly:       true,
+	}
 }
 
 func (svc *Service) tasksOfItem(meetingID string, item meeting.ItemID) []task.Task {

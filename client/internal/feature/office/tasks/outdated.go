@@ -125,5 +125,10 @@ func (svc *Service) reviseTask(draft TaskDraft) error {
 			return err
 		}
 	}
-	return svc.device.SubmitTask(task.Amend{Ref: ref, Description: draft.Description, Helpers: Parties(draft.Helpers), Conclusion: draft.Source.Conclusion})
+	return svc.device.SubmitTask(task.Amend{
+		Ref:         ref,
+		Description: draft.Description,
+		Helpers:     Parties(draft.Helpers),
+		Conclusion:  draft.Source.Conclusion,
+	})
 }

@@ -36,7 +36,13 @@ func (svc *Service) Reminders() []Reminder {
 	var all []task.Reminder
 	mornings := task.NewReminderSchedule(v.Roster.DaysOff, reminderTimeOfDay, now)
 	for _, x := range v.Tasks.All() {
-		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.SentRemindersCutoffTime(last, now, reminderTimeOfDay), now) {
+		for _, r := range task.Reminders(
+			x,
+			task.DefaultReminderRules,
+			mornings,
+			task.SentRemindersCutoffTime(last, now, reminderTimeOfDay),
+			now,
+		) {
 			if r.To == v.Me.ID {
 				all = append(all, r)
 			}
@@ -56,6 +62,7 @@ func (svc *Service) Reminders() []Reminder {
 // MarkRemindersShown records that all current reminders were shown.
 func (svc *Service) MarkRemindersShown() {
 	if login := svc.device.CurrentLogin(); login != nil {
-		_ = login.UserCache.SaveRecord(lastReminderRecordName, []byte(svc.now().Format(time.RFC3339))) // on failure the reminders are shown again
+		// on failure the reminders are shown again
+		_ = login.UserCache.SaveRecord(lastReminderRecordName, []byte(svc.now().Format(time.RFC3339)))
 	}
 }

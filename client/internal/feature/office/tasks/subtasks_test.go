@@ -16,11 +16,30 @@ import (
 // Any assignee may assign subtasks, but not to the people who delegated the task to them.
 func TestAssignSubtasks(t *testing.T) {
 	v := sampleView()
-	v.Roster.People = map[roster.PersonID]roster.Person{"tuong": {ID: "tuong"}, "ngan": {ID: "ngan"}, "van": {ID: "van"}, "binh": {ID: "binh"}}
-	part := func(id string, state task.State, due string) task.Task {
-		return task.Task{ID: task.ID(id), Description: id, Parent: "soon", AncestorAssigners: []task.PersonID{"tuong"}, Due: due, State: state, Assigner: task.Party{Person: "ngan"}, Assignee: task.Party{Person: "van"}, AssignedAt: now}
+	v.Roster.People = map[roster.PersonID]roster.Person{
+		"tuong": {ID: "tuong"},
+		"ngan":  {ID: "ngan"},
+		"van":   {ID: "van"},
+		"binh":  {ID: "binh"},
 	}
-	v.Tasks = task.NewList(append(v.Tasks.All(), part("p1", task.Confirmed, "2027-01-25"), part("p2", task.Accepted, "2027-02-10"), part("p3", task.Accepted, "2027-01-27"))...)
+	part := func(id string, state task.State, due string) task.Task {
+		return task.Task{
+			ID:                task.ID(id),
+			Description:       id,
+			Parent:            "soon",
+			AncestorAssigners: []task.PersonID{"tuong"},
+			Due:               due,
+			State:             state,
+			Assigner:          task.Party{Person: "ngan"},
+			Assignee:          task.Party{Person: "van"},
+			AssignedAt:        now,
+		}
+	}
+	v.Tasks = task.NewList(append(v.Tasks.All(),
+		part("p1", task.Confirmed, "2027-01-25"),
+		part("p2", task.Accepted, "2027-02-10"),
+		part("p3", task.Accepted, "2027-01-27"),
+	)...)
 	a := New(devicetest.New(t, v, now), nil)
 	var order []task.ID
 	for _, r := range a.Subtasks("soon") {
@@ -58,8 +77,22 @@ func TestAssignSubtasks(t *testing.T) {
 
 func TestCanAssignSubtasksMatchesDomainRules(t *testing.T) {
 	v := sampleView()
-	deep := task.Task{ID: "deep", Description: "deep", AncestorAssigners: make([]task.PersonID, task.MaxDepth-1), Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "ngan"}, AssignedAt: now}
-	handed := task.Task{ID: "handed", Description: "handed", State: task.Submitted, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "ngan"}, AssignedAt: now}
+	deep := task.Task{
+		ID:                "deep",
+		Description:       "deep",
+		AncestorAssigners: make([]task.PersonID, task.MaxDepth-1),
+		Assigner:          task.Party{Person: "tuong"},
+		Assignee:          task.Party{Person: "ngan"},
+		AssignedAt:        now,
+	}
+	handed := task.Task{
+		ID:          "handed",
+		Description: "handed",
+		State:       task.Submitted,
+		Assigner:    task.Party{Person: "tuong"},
+		Assignee:    task.Party{Person: "ngan"},
+		AssignedAt:  now,
+	}
 	v.Tasks = task.NewList(append(v.Tasks.All(), deep, handed)...)
 	a := New(devicetest.New(t, v, now), nil)
 	for _, x := range v.Tasks.All() {

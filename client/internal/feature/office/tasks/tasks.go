@@ -68,14 +68,22 @@ type Service struct {
 
 // New creates the service and registers its hooks with d. uploader uploads the attachments.
 func New(d device.Host, uploader Uploader) *Service {
-	svc := &Service{device: d, seenTasks: seenTaskTracker{runAsync: d.Go}, uploads: uploader, attachmentsByStepKey: map[string]*stepAttachments{},
-		meetingTasks: map[string]*meetingTasks{}}
+	svc := &Service{
+		device:               d,
+		seenTasks:            seenTaskTracker{runAsync: d.Go},
+		uploads:              uploader,
+		attachmentsByStepKey: map[string]*stepAttachments{},
+		meetingTasks:         map[string]*meetingTasks{},
+	}
 	d.AddHooks(device.FeatureHooks{OnLoginStart: func(*device.Login) {
 		svc.mu.Lock()
 		defer svc.mu.Unlock()
 		clear(svc.meetingTasks)
 	}})
-	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, Reconcile: func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() }})
+	d.AddHooks(device.FeatureHooks{
+		OnLoginStart: svc.onLoginStart,
+		Reconcile:    func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() },
+	})
 	return svc
 }
 
@@ -114,7 +122,13 @@ type boardCacheKey struct {
 
 func (svc *Service) currentBoardCacheKey() boardCacheKey {
 	v := svc.device.SessionView()
-	b := boardCacheKey{login: svc.device.CurrentLogin(), tasks: v.Tasks, minute: v.Now(svc.device.Now()).Truncate(time.Minute), readStateChangeCount: svc.seenTasks.changeCount(), loaded: v.TasksLoaded}
+	b := boardCacheKey{
+		login:                svc.device.CurrentLogin(),
+		tasks:                v.Tasks,
+		minute:               v.Now(svc.device.Now()).Truncate(time.Minute),
+		readStateChangeCount: svc.seenTasks.changeCount(),
+		loaded:               v.TasksLoaded,
+	}
 	for _, p := range v.Outbox {
 		if _, ok := p.Command.(task.Command); ok && !p.Acknowledged {
 			b.unsentCount++
@@ -129,8 +143,13 @@ func (svc *Service) currentBoardCacheKey() boardCacheKey {
 }
 
 func (b boardCacheKey) equal(o boardCacheKey) bool {
-	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readStateChangeCount == o.readStateChangeCount &&
-		b.conclusionCount == o.conclusionCount && b.loaded == o.loaded && b.tasks.SharesStorageWith(o.tasks)
+	return b.login == o.login &&
+		b.minute.Equal(o.minute) &&
+		b.unsentCount == o.unsentCount &&
+		b.readStateChangeCount == o.readStateChangeCount &&
+		b.conclusionCount == o.conclusionCount &&
+		b.loaded == o.loaded &&
+		b.tasks.SharesStorageWith(o.tasks)
 }
 
 // Task returns one task, or false if the user cannot see it.
@@ -160,8 +179,14 @@ type taskRowContext struct {
 func (svc *Service) newTaskRowContext() taskRowContext {
 	v := svc.device.SessionView()
 	now := v.Now(svc.device.Now())
-	s := taskRowContext{view: v, today: now, workdays: v.Roster.DaysOff.Index(now.AddDate(-1, 0, 0), now.AddDate(2, 0, 0)), hasUnsentCommand: map[task.ID]bool{},
-		subtasks: map[task.ID][]task.ID{}, isSeen: svc.seenTasks.newSeenPredicate(svc.device.CurrentLogin(), v, now)}
+	s := taskRowContext{
+		view:             v,
+		today:            now,
+		workdays:         v.Roster.DaysOff.Index(now.AddDate(-1, 0, 0), now.AddDate(2, 0, 0)),
+		hasUnsentCommand: map[task.ID]bool{},
+		subtasks:         map[task.ID][]task.ID{},
+		isSeen:           svc.seenTasks.newSeenPredicate(svc.device.CurrentLogin(), v, now),
+	}
 	for _, x := range v.Tasks.All() {
 		if x.Parent != "" {
 			s.subtasks[x.Parent] = append(s.subtasks[x.Parent], x.ID)
@@ -177,7 +202,14 @@ func (svc *Service) newTaskRowContext() taskRowContext {
 
 func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	me := s.view.Me.ID
-	r := TaskRow{Task: t.WithUnitNames(s.view.Roster.Org), IsAssignee: t.Assignee.Person == me, IsApprover: t.MayActAsAssigner(me), HasUnsentCommand: s.hasUnsentCommand[t.ID], Subtasks: s.subtasks[t.ID], HasUnseenChange: !s.isSeen(t)}
+	r := TaskRow{
+		Task:             t.WithUnitNames(s.view.Roster.Org),
+		IsAssignee:       t.Assignee.Person == me,
+		IsApprover:       t.MayActAsAssigner(me),
+		HasUnsentCommand: s.hasUnsentCommand[t.ID],
+		Subtasks:         s.subtasks[t.ID],
+		HasUnseenChange:  !s.isSeen(t),
+	}
 	r.NeedsRevision = t.IsOutdated(s.view.Meetings[t.Source.Meeting].Contents[t.Source.Item].Conclusions)
 	if t.IsFinished() {
 		return r
@@ -185,7 +217,9 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	r.CanAssignSubtasks = canAssignSubtasks(t, me)
 	r.CanTakeOver = canTakeOver(t, s.view.Me)
 	asked := !t.Question.IsZero() || !t.Extension.IsZero() || !t.Reassignment.IsZero()
-	r.NeedsAction = r.IsApprover && (t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero()) || r.IsAssignee && t.State == task.Open || r.CanTakeOver
+	r.NeedsAction = r.IsApprover && (t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero()) ||
+		r.IsAssignee && t.State == task.Open ||
+		r.CanTakeOver
 	if left, due := task.WorkdaysLeft(t, s.workdays, s.today); due {
 		r.DaysFromDeadline = max(left, -left)
 		r.Overdue = left < 0 && t.State != task.Submitted
@@ -286,8 +320,14 @@ func (svc *Service) matchConclusionTasks(meetingID string, item meeting.ItemID) 
 	texts := slices.Collect(maps.Values(assigned))
 	for _, p := range proposed {
 		if !slices.Contains(texts, strings.TrimSuffix(p.Description, ".")) {
-			drafts = append(drafts, TaskDraft{Description: p.Description, DueDate: p.Due, Assignee: p.Assignee, Helpers: slices.Clone(p.Helpers),
-				Assigner: assigner, Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}})
+			drafts = append(drafts, TaskDraft{
+				Description: p.Description,
+				DueDate:     p.Due,
+				Assignee:    p.Assignee,
+				Helpers:     slices.Clone(p.Helpers),
+				Assigner:    assigner,
+				Source:      task.Source{Meeting: meetingID, Item: item, Conclusion: number},
+			})
 		}
 	}
 	return drafts, max(0, len(assigned)-(len(proposed)-len(drafts)))
@@ -323,8 +363,15 @@ func (svc *Service) AssignTask(draft TaskDraft) (id task.ID, err error) {
 	}
 	id = task.ID(uuid.NewString())
 	c := task.Assign{
-		Ref: task.Ref{Task: id}, Description: draft.Description, Due: draft.DueDate, Assignee: task.Party{Person: draft.Assignee}, Assigner: task.Party{Person: draft.Assigner},
-		Source: draft.Source, Parent: draft.Parent, Helpers: Parties(draft.Helpers), IssuedAt: svc.now(),
+		Ref:         task.Ref{Task: id},
+		Description: draft.Description,
+		Due:         draft.DueDate,
+		Assignee:    task.Party{Person: draft.Assignee},
+		Assigner:    task.Party{Person: draft.Assigner},
+		Source:      draft.Source,
+		Parent:      draft.Parent,
+		Helpers:     Parties(draft.Helpers),
+		IssuedAt:    svc.now(),
 	}
 	return id, svc.device.SubmitTask(c)
 }
@@ -358,7 +405,13 @@ func Parties(people []meeting.PersonID) (out []task.Party) {
 // SetTaskDeadline sets a task's deadline. If the user is the assignee, the call only asks the assigner to change the
 // deadline, and text gives the reason.
 func (svc *Service) SetTaskDeadline(id task.ID, dueDate, text string) error {
-	return svc.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: NewStepID(), Due: dueDate, Text: text, IssuedAt: svc.now()})
+	return svc.device.SubmitTask(task.SetDue{
+		Ref:      task.Ref{Task: id},
+		Step:     NewStepID(),
+		Due:      dueDate,
+		Text:     text,
+		IssuedAt: svc.now(),
+	})
 }
 
 // SubmitTaskResult reports the task as done.

@@ -22,7 +22,17 @@ var now = time.Date(2027, 1, 28, 9, 0, 0, 0, workday.VietnamTimeZone)
 func sampleTasks() task.List {
 	var all []task.Event
 	give := func(id, due string, giver, lead task.PersonID) {
-		all = append(all, task.Event{By: giver, At: now.AddDate(0, 0, -20), Body: task.Assigned{Ref: task.Ref{Task: task.ID(id)}, Description: id, Due: due, Assigner: task.Party{Person: giver}, Assignee: task.Party{Person: lead}}})
+		all = append(all, task.Event{
+			By: giver,
+			At: now.AddDate(0, 0, -20),
+			Body: task.Assigned{
+				Ref:         task.Ref{Task: task.ID(id)},
+				Description: id,
+				Due:         due,
+				Assigner:    task.Party{Person: giver},
+				Assignee:    task.Party{Person: lead},
+			},
+		})
 	}
 	then := func(by task.PersonID, b task.Body) { all = append(all, task.Event{By: by, At: now, Body: b}) }
 	on := func(id string) task.Ref { return task.Ref{Task: task.ID(id)} }
@@ -67,7 +77,13 @@ func TestBoardSortsByUrgency(t *testing.T) {
 		row  TaskRow
 		late bool
 		days int
-	}{{b.AssignedToUser[1], true, 2}, {b.AssignedToUser[2], false, 1}, {b.AssignedToUser[3], false, 5}, {b.AssignedToUser[4], false, 0}, {b.AssignedByUser[0], false, 6}} {
+	}{
+		{b.AssignedToUser[1], true, 2},
+		{b.AssignedToUser[2], false, 1},
+		{b.AssignedToUser[3], false, 5},
+		{b.AssignedToUser[4], false, 0},
+		{b.AssignedByUser[0], false, 6},
+	} {
 		if c.row.Overdue != c.late || c.row.DaysFromDeadline != c.days {
 			t.Errorf("%s: late %t, %d days", c.row.ID, c.row.Overdue, c.row.DaysFromDeadline)
 		}
@@ -87,7 +103,11 @@ func TestCommandsReferToTaskResultShownToUser(t *testing.T) {
 	id, _ := a.AssignTask(TaskDraft{Description: "Việc", DueDate: "2027-02-02", Assignee: "van", Helpers: []task.PersonID{"tuong"}})
 	all := d.TakeCommands()
 	given := all[2].(task.Assign)
-	if all[0].(task.Confirm).Result != "h1" || all[1].(task.Confirm).Result != "" || given.Task != id || !given.IssuedAt.Equal(now) || len(given.Helpers) != 1 {
+	if all[0].(task.Confirm).Result != "h1" ||
+		all[1].(task.Confirm).Result != "" ||
+		given.Task != id ||
+		!given.IssuedAt.Equal(now) ||
+		len(given.Helpers) != 1 {
 		t.Errorf("%+v", all)
 	}
 	if _, ok := a.Task("nothing"); ok {
@@ -101,15 +121,34 @@ func TestSuggestConclusionTasks(t *testing.T) {
 	m.AddItem("1", 0)
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
-	m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: "Thống nhất.\nGiao Sở Tài chính hoàn thiện phương án trước ngày 15/12/2026.\nGiao Sở Nội vụ tham mưu văn bản."})
+	m.MustExecute("van", meeting.RecordConclusion{
+		Item: "1",
+		Text: "Thống nhất.\nGiao Sở Tài chính hoàn thiện phương án trước ngày 15/12/2026.\nGiao Sở Nội vụ tham mưu văn bản.",
+	})
 	v := m.View("van")
-	v.Roster = roster.State{People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Sở Nội vụ"}}}
+	v.Roster = roster.State{
+		People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Sở Nội vụ"}},
+	}
 	d := devicetest.New(t, v, agendatest.CommandTime)
 	all := New(d, nil).SuggestConclusionTasks("m", "1")
-	if len(all) != 2 || all[0].Assignee != "tc" || all[0].DueDate != "2026-12-15" || all[0].Assigner != "tuong" || all[0].Source.Conclusion != 1 {
+	if len(all) != 2 ||
+		all[0].Assignee != "tc" ||
+		all[0].DueDate != "2026-12-15" ||
+		all[0].Assigner != "tuong" ||
+		all[0].Source.Conclusion != 1 {
 		t.Fatalf("%+v", all)
 	}
-	v.Tasks = task.Apply(task.List{}, task.Event{By: "van", At: agendatest.CommandTime, Body: task.Assigned{Ref: task.Ref{Task: "t"}, Description: all[0].Description, Source: all[0].Source, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "tc"}}})
+	v.Tasks = task.Apply(task.List{}, task.Event{
+		By: "van",
+		At: agendatest.CommandTime,
+		Body: task.Assigned{
+			Ref:         task.Ref{Task: "t"},
+			Description: all[0].Description,
+			Source:      all[0].Source,
+			Assigner:    task.Party{Person: "tuong"},
+			Assignee:    task.Party{Person: "tc"},
+		},
+	})
 	left := New(devicetest.New(t, v, agendatest.CommandTime), nil).SuggestConclusionTasks("m", "1")
 	if len(left) != 1 || left[0].Assignee != "nv" {
 		t.Errorf("after the first was given: %+v", left)
@@ -117,8 +156,13 @@ func TestSuggestConclusionTasks(t *testing.T) {
 	if !New(devicetest.New(t, v, agendatest.CommandTime), nil).HasUnassignedTasks("m", "1") {
 		t.Error("the second task counts as assigned")
 	}
-	v.Tasks = task.Apply(v.Tasks, task.Event{By: "van", At: agendatest.CommandTime, Body: task.Assigned{Ref: task.Ref{Task: "u"},
-		Description: "Soạn công văn", Source: all[1].Source, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "nv"}}})
+	v.Tasks = task.Apply(v.Tasks, task.Event{By: "van", At: agendatest.CommandTime, Body: task.Assigned{
+		Ref:         task.Ref{Task: "u"},
+		Description: "Soạn công văn",
+		Source:      all[1].Source,
+		Assigner:    task.Party{Person: "tuong"},
+		Assignee:    task.Party{Person: "nv"},
+	}})
 	if New(devicetest.New(t, v, agendatest.CommandTime), nil).HasUnassignedTasks("m", "1") {
 		t.Error("a task in other words does not count as assigned")
 	}
@@ -130,9 +174,18 @@ func TestRestrictedConclusionSuggestsOnlyPeopleWhoMaySeeIt(t *testing.T) {
 	m.MustExecute("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "van", "ngan"}})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
-	m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: "Giao Sở Tài chính rà soát quy hoạch cán bộ.\nGiao Sở Nội vụ tham mưu văn bản."})
+	m.MustExecute("van", meeting.RecordConclusion{
+		Item: "1",
+		Text: "Giao Sở Tài chính rà soát quy hoạch cán bộ.\nGiao Sở Nội vụ tham mưu văn bản.",
+	})
 	v := m.View("van")
-	v.Roster = roster.State{People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Giám đốc", Unit: "Sở Nội vụ"}, "ngan": {ID: "ngan", Name: "Phó Giám đốc", Unit: "Sở Nội vụ", Order: 2}}}
+	v.Roster = roster.State{
+		People: map[roster.PersonID]roster.Person{
+			"tc":   {ID: "tc", Name: "Sở Tài chính"},
+			"nv":   {ID: "nv", Name: "Giám đốc", Unit: "Sở Nội vụ"},
+			"ngan": {ID: "ngan", Name: "Phó Giám đốc", Unit: "Sở Nội vụ", Order: 2},
+		},
+	}
 	a := New(devicetest.New(t, v, agendatest.CommandTime), nil)
 	all := a.SuggestConclusionTasks("m", "1")
 	if len(all) != 2 || all[0].Assignee != "" || all[1].Assignee != "ngan" {

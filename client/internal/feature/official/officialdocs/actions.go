@@ -99,7 +99,10 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionSign, v.SignerRole != "")
 	allow(ActionDownload, v.Hash != "")
 	// A secretary may also upload a file that another person has signed.
-	allow(ActionUploadSigned, v.SignerRole != "" || secretary && approved && len(v.MissingSignatures) > 0 && v.MissingSignatures[0] != official.Seal)
+	allow(
+		ActionUploadSigned,
+		v.SignerRole != "" || secretary && approved && len(v.MissingSignatures) > 0 && v.MissingSignatures[0] != official.Seal,
+	)
 	allow(ActionNumber, secretary, approved, v.Ref.Type.IsNumbered(), !sealed)
 	allow(ActionAttachScan, secretary, approved, !needsNumber, v.HasScan || len(v.MissingSignatures) > 0)
 	allow(ActionIssue, secretary, approved, len(v.MissingSignatures) == 0)

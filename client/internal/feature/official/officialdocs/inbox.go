@@ -83,9 +83,23 @@ func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEn
 				if n.Step.NeedsAction() != needAction || needAction && n.HasExpired(now) || v.Roster.ErasedFiles[n.Hash] {
 					continue
 				}
-				e := InboxEntry{MeetingTitle: m.Title, IsExternal: i == 0, IsNew: !needAction && now.Before(n.Until), until: n.Until, hash: n.Hash,
-					Row: Row{Target: Target{Meeting: m.ID, Ref: n.Ref()}, Subject: n.Subject, ItemNumber: n.ItemNumber,
-						State: n.State, Step: n.Step, Returned: n.Returned, Number: n.Number.Text(n.Symbol), Date: n.Number.Day()}}
+				e := InboxEntry{
+					MeetingTitle: m.Title,
+					IsExternal:   i == 0,
+					IsNew:        !needAction && now.Before(n.Until),
+					until:        n.Until,
+					hash:         n.Hash,
+					Row: Row{
+						Target:     Target{Meeting: m.ID, Ref: n.Ref()},
+						Subject:    n.Subject,
+						ItemNumber: n.ItemNumber,
+						State:      n.State,
+						Step:       n.Step,
+						Returned:   n.Returned,
+						Number:     n.Number.Text(n.Symbol),
+						Date:       n.Number.Day(),
+					},
+				}
 				if n.Step == official.StepComment {
 					e.CommentsUntil = n.Until
 				}

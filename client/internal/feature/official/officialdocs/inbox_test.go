@@ -14,11 +14,13 @@ import (
 
 func TestEntriesOmitErasedFilesAndExpiredSteps(t *testing.T) {
 	now := time.Now()
-	v := session.View{Roster: roster.State{ErasedFiles: map[string]bool{"erased": true}},
+	v := session.View{
+		Roster: roster.State{ErasedFiles: map[string]bool{"erased": true}},
 		MeetingList: []protocol.MeetingSummary{{Official: []protocol.OfficialNotice{
 			{Step: official.StepApprove, Hash: "erased"}, {Step: official.StepComment, Until: now}, {Step: official.StepSign},
 			{Step: official.StepRead, Hash: "erased"}, {Step: official.StepRead, Until: now},
-		}}}}
+		}}},
+	}
 	for needAction, want := range map[bool]official.Step{true: official.StepSign, false: official.StepRead} {
 		if got := buildEntries(v, now, needAction); len(got) != 1 || got[0].Step != want || got[0].IsNew {
 			t.Errorf("want only %s, got %+v", want, got)

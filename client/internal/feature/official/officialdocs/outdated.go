@@ -35,7 +35,10 @@ func (svc *Service) outdatedSubmissions() (out []InboxEntry) {
 				continue
 			}
 			if svc.isOutdated(view, Target{Meeting: id, Ref: ref, Hash: v.File.Hash}) {
-				out = append(out, InboxEntry{MeetingTitle: s.Title, Row: Row{Target: Target{Meeting: id, Ref: ref}, State: v.State, Step: official.StepSubmit}})
+				out = append(out, InboxEntry{
+					MeetingTitle: s.Title,
+					Row:          Row{Target: Target{Meeting: id, Ref: ref}, State: v.State, Step: official.StepSubmit},
+				})
 			}
 		}
 	}

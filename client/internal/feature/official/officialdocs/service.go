@@ -158,9 +158,20 @@ func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRe
 	switch {
 	case !isInSync(c.View) || !isReceived && c.State.OfficialViewer(c.Me, ref) == official.Viewer{}:
 		svc.cached.stale = true
-	case svc.cached.stale || notice != svc.cached.notice || remarks != svc.cached.remarks || !reflect.DeepEqual(document, svc.cached.document),
+	case svc.cached.stale ||
+		notice != svc.cached.notice ||
+		remarks != svc.cached.remarks ||
+		!reflect.DeepEqual(document, svc.cached.document),
 		ref.Type == official.Notice && !svc.cached.tasks.SharesStorageWith(c.View.Tasks):
-		fetch = &cachedStatus{meetingID: c.ID, ref: ref, document: document, notice: notice, remarks: remarks, tasks: c.View.Tasks, status: svc.cached.status}
+		fetch = &cachedStatus{
+			meetingID: c.ID,
+			ref:       ref,
+			document:  document,
+			notice:    notice,
+			remarks:   remarks,
+			tasks:     c.View.Tasks,
+			status:    svc.cached.status,
+		}
 		svc.cached = fetch
 	}
 	return *svc.cached, fetch
@@ -197,7 +208,12 @@ func (svc *Service) RequestComments(t Target, until time.Time) error {
 
 // Comment sends the user's comment to the secretaries and the chair.
 func (svc *Service) Comment(t Target, text string) error {
-	return svc.submitCommand(t, meeting.CommentOnOfficial{OfficialRef: t.Ref, Version: t.Version, ID: uuid.NewString(), Text: text})
+	return svc.submitCommand(t, meeting.CommentOnOfficial{
+		OfficialRef: t.Ref,
+		Version:     t.Version,
+		ID:          uuid.NewString(),
+		Text:        text,
+	})
 }
 
 // maxMarksPerCommand is the bytes of marks that fit in one message beside the longest reason.
@@ -264,13 +280,23 @@ func (svc *Service) Approve(t Target, done func(error)) {
 // SetNumber numbers an approved version. A serial of 0 keeps the version's number, or takes the next one from the
 // register. An empty date keeps the version's date, or is today. last is zero unless the view asks for it, or offers to correct it.
 func (svc *Service) SetNumber(t Target, n official.Number, last protocol.LastSerial, done func(error)) {
-	svc.post(step(t, protocol.NumberDocument, protocol.NumberOfficial{Version: t.Version, Serial: n.Serial, Date: n.Date, LastSerial: last}), done)
+	svc.post(step(t, protocol.NumberDocument, protocol.NumberOfficial{
+		Version:    t.Version,
+		Serial:     n.Serial,
+		Date:       n.Date,
+		LastSerial: last,
+	}), done)
 }
 
 // Issue issues exactly the file that t names. If mail is true and the server can send e-mail, it also mails the file.
 // Set acceptOutdated only if the user was told of View.ChangedSinceApproval.
 func (svc *Service) Issue(t Target, mail, acceptOutdated bool, done func(error)) {
-	svc.post(step(t, protocol.IssueDocument, protocol.IssueOfficial{Version: t.Version, Hash: t.Hash, NoMail: !mail, AcceptOutdated: acceptOutdated}), done)
+	svc.post(step(t, protocol.IssueDocument, protocol.IssueOfficial{
+		Version:        t.Version,
+		Hash:           t.Hash,
+		NoMail:         !mail,
+		AcceptOutdated: acceptOutdated,
+	}), done)
 }
 
 // AttachScan uploads the scan or photo of the signed paper and attaches it.

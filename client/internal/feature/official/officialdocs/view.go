@@ -137,8 +137,10 @@ type View struct {
 	Marks      []ink.Stroke
 	MarkedHash string
 
-	absentSpeakers, omittedAssignees, skippedItems, passedBelowHalf, changedFigures, itemsWithoutDraft []string // names and numbers, for Warnings
-	usesPaper                                                                                          bool     // tellers sign it, or another document of the meeting was signed on paper
+	// names and numbers, for Warnings
+	absentSpeakers, omittedAssignees, skippedItems, passedBelowHalf, changedFigures, itemsWithoutDraft []string
+	// tellers sign it, or another document of the meeting was signed on paper
+	usesPaper bool
 }
 
 // BuildRows returns the documents that the user prepares, approves, is asked to comment on, or may read, in the order
@@ -165,7 +167,10 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.Version, visible bool) {
 	doc := c.State.OfficialDocument(ref)
 	viewer := c.State.OfficialViewer(c.Me, ref)
-	if viewer.IsSecretary || viewer.IsChair || viewer.Signs(doc.Latest()) || viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime()) {
+	if viewer.IsSecretary ||
+		viewer.IsChair ||
+		viewer.Signs(doc.Latest()) ||
+		viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime()) {
 		return doc.Latest(), true
 	}
 	v, _ = doc.InForce()
@@ -173,12 +178,20 @@ func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.
 }
 
 func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Version) Row {
-	row := Row{Target: Target{Meeting: c.ID, Ref: ref, Version: max(v.Version, 1)}, State: v.State, Step: c.State.NextOfficialStep(c.Me, ref, c.Now),
-		Number: v.NumberText(), Date: v.Number.Day(), Returned: !v.Returned.At.IsZero(), FileName: protocol.OfficialFileName(c.State, meeting.OfficialVersion{Ref: ref, Version: v})}
+	row := Row{
+		Target:   Target{Meeting: c.ID, Ref: ref, Version: max(v.Version, 1)},
+		State:    v.State,
+		Step:     c.State.NextOfficialStep(c.Me, ref, c.Now),
+		Number:   v.NumberText(),
+		Date:     v.Number.Day(),
+		Returned: !v.Returned.At.IsZero(),
+		FileName: protocol.OfficialFileName(c.State, meeting.OfficialVersion{Ref: ref, Version: v}),
+	}
 	if v.State != official.Draft { // a returned file no longer matches the text
 		row.Hash = v.LatestFile().Hash
 	}
-	row.IsSigned = v.State == official.Approved && !slices.ContainsFunc(v.MissingSignatures(ref.Type), func(r official.SignerRole) bool { return r != official.Seal })
+	row.IsSigned = v.State == official.Approved &&
+		!slices.ContainsFunc(v.MissingSignatures(ref.Type), func(r official.SignerRole) bool { return r != official.Seal })
 	_, _, isAdopted := c.State.AdoptedText(ref)
 	row.Subject = c.State.OfficialSubject(ref, v)
 	row.IsGenerated = !isAdopted && !ref.IsAdded() && c.State.OfficialDocument(ref).Settings.Source.Hash == ""
@@ -199,7 +212,11 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		return buildView(c, ref, status)
 	}
 	// The device does not get the meeting, so the server's answer takes its place.
-	c.State = meeting.State{Description: meeting.Description{Title: title}, Phase: meeting.Closed, Official: official.Documents{status.Document}}
+	c.State = meeting.State{
+		Description: meeting.Description{Title: title},
+		Phase:       meeting.Closed,
+		Official:    official.Documents{status.Document},
+	}
 	out := buildView(c, ref, status)
 	out.Step = status.Step
 	out.Subject = notice.Subject
@@ -209,7 +226,12 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 }
 
 func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol.OfficialStatus) View {
-	out := View{Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Loaded: c.State.Exists(), InSync: isInSync(c.View)}
+	out := View{
+		Status:       agenda.SyncStatusOf(c.View),
+		MeetingTitle: c.State.Title,
+		Loaded:       c.State.Exists(),
+		InSync:       isInSync(c.View),
+	}
 	v, visible := shownVersion(c, ref)
 	out.Ref = ref
 	if !visible {
@@ -320,7 +342,11 @@ func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []ag
 		row := c.BuildItemRow(id)
 		isDecided := slices.ContainsFunc(row.Votes, func(v agenda.ItemVote) bool { return v.ResultAnnounced })
 		_, parentRevision := c.State.Contents[row.Parent].Conclusion() // it covers the sub-items
-		needsOne := row.State == meeting.Done && row.Kind != meeting.ItemOther && !isDecided && parentRevision == 0 && !c.State.IsBareHeading(id)
+		needsOne := row.State == meeting.Done &&
+			row.Kind != meeting.ItemOther &&
+			!isDecided &&
+			parentRevision == 0 &&
+			!c.State.IsBareHeading(id)
 		if row.Conclusion.ApprovedAt.IsZero() && (row.Conclusion.Text != "" || needsOne) {
 			out = append(out, agenda.ItemRow{ID: id, Number: row.Number, Title: row.Title, Conclusion: row.Conclusion})
 		}

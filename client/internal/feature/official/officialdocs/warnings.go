@@ -118,7 +118,8 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 		if slices.ContainsFunc(unsaved, func(u agenda.ItemRow) bool { return u.ID == i.ID }) {
 			withUnsavedText = append(withUnsavedText, i.Number)
 		}
-		if i.State == meeting.Waiting && i.Conclusion.Text != "" && i.Conclusion.ApprovedAt.IsZero() { // the text may have been drafted before the discussion
+		if i.State == meeting.Waiting && i.Conclusion.Text != "" && i.Conclusion.ApprovedAt.IsZero() {
+			// the text may have been drafted before the discussion
 			neverOpened = append(neverOpened, i.Number)
 		}
 		if v.Ref.Type == official.Notice && hasOutdatedTasks(v.Meeting, i.ID) {

@@ -31,7 +31,9 @@ func TestResolutionWithoutItsDraftIsQuestioned(t *testing.T) {
 	m.AddItem("1", 2)
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question = "Thông qua dự toán"
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Member: true, Chairman: true}})
+	m.MustExecute("van", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Member: true, Chairman: true},
+	})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("ngan", meeting.RecordPresence{As: attendance.Present})
 	for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "1", To: meeting.Running},
@@ -95,7 +97,12 @@ func TestDecisionOfUnrecordedMembersIsDoubted(t *testing.T) { // [O20]
 		"no member list":         {[]org.Membership{chairman}, three, true},
 		"the Chairman himself":   {[]org.Membership{chairman}, three[:1], true},
 	} {
-		vote := meeting.Voting{ID: "v", State: meeting.Announced, Opened: time.Now(), Roll: poll.VoterRoll{Members: c.seats, Voters: c.seats}}
+		vote := meeting.Voting{
+			ID:     "v",
+			State:  meeting.Announced,
+			Opened: time.Now(),
+			Roll:   poll.VoterRoll{Members: c.seats, Voters: c.seats},
+		}
 		vote.Plan.Kind = meeting.Approval
 
 		var context agenda.MeetingContext

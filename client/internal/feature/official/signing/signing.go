@@ -186,7 +186,12 @@ func (svc *Service) signWithSignService(ctx context.Context, server *session.Ser
 	if err != nil {
 		return err
 	}
-	request := signservice.Request{Seal: doc.Role == official.Seal, DownloadURL: server.BaseURL() + urls.Download, UploadURL: server.BaseURL() + urls.Upload, Number: urls.Number}
+	request := signservice.Request{
+		Seal:        doc.Role == official.Seal,
+		DownloadURL: server.BaseURL() + urls.Download,
+		UploadURL:   server.BaseURL() + urls.Upload,
+		Number:      urls.Number,
+	}
 	if urls.Date != "" {
 		request.Date = urls.Date + "T12:00:00+07:00"
 	}

@@ -31,7 +31,13 @@ func NamesUnit(subject, name string) bool {
 // MatchCertificate returns the only certificate that is bound to the signer or, for the seal, to a unit. Without any, it
 // suggests the only unbound one with the signer's name or, for the seal, with nobody's. An expired certificate counts
 // only if there is no other. If there is no match or more than one, it returns the zero Certificate.
-func MatchCertificate(found []Certificate, role official.SignerRole, signer roster.PersonID, people roster.State, now time.Time) Certificate {
+func MatchCertificate(
+	found []Certificate,
+	role official.SignerRole,
+	signer roster.PersonID,
+	people roster.State,
+	now time.Time,
+) Certificate {
 	matches := slices.DeleteFunc(slices.Clone(found), func(c Certificate) bool {
 		if b, ok := people.Certificates[c.Fingerprint]; ok {
 			return b.Revoked || role == official.Seal && b.Unit == "" || role != official.Seal && b.Person != signer

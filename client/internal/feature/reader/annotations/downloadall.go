@@ -80,7 +80,13 @@ func (svc *Service) annotatedDocuments(meetingID string) []documentToDownload {
 }
 
 // downloadEach downloads the documents in order and returns the final progress.
-func downloadEach(ctx context.Context, docs []documentToDownload, folder DownloadFolder, fetch func(context.Context, protocol.Request[protocol.File], io.Writer) error, onProgress func(DownloadProgress)) DownloadProgress {
+func downloadEach(
+	ctx context.Context,
+	docs []documentToDownload,
+	folder DownloadFolder,
+	fetch func(context.Context, protocol.Request[protocol.File], io.Writer) error,
+	onProgress func(DownloadProgress),
+) DownloadProgress {
 	const maxNetworkFailures = 2 // consecutive failures before giving up
 	t := DownloadProgress{TotalCount: len(docs)}
 	networkFailures := 0
@@ -105,7 +111,12 @@ func downloadEach(ctx context.Context, docs []documentToDownload, folder Downloa
 	return t
 }
 
-func downloadOne(ctx context.Context, doc documentToDownload, folder DownloadFolder, fetch func(context.Context, protocol.Request[protocol.File], io.Writer) error) error {
+func downloadOne(
+	ctx context.Context,
+	doc documentToDownload,
+	folder DownloadFolder,
+	fetch func(context.Context, protocol.Request[protocol.File], io.Writer) error,
+) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}

@@ -37,7 +37,10 @@ func (f *memFolder) Create(name string) (OutputFile, error) {
 	if name == f.failingFileName {
 		return nil, errors.New("no room")
 	}
-	l := &memFile{onDiscard: func() { delete(f.files, name); f.discardCount++ }}
+	l := &memFile{onDiscard: func() {
+		delete(f.files, name)
+		f.discardCount++
+	}}
 	f.files[name] = l
 	return l, nil
 }
@@ -48,7 +51,11 @@ func newFolder() *memFolder { return &memFolder{files: map[string]*memFile{}} }
 func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 	var docs []documentToDownload
 	for i := range 6 {
-		docs = append(docs, documentToDownload{ref: session.DocumentRef{Hash: fmt.Sprint(i)}, title: fmt.Sprint(i), fileName: fmt.Sprintf("%d.pdf", i)})
+		docs = append(docs, documentToDownload{
+			ref:      session.DocumentRef{Hash: fmt.Sprint(i)},
+			title:    fmt.Sprint(i),
+			fileName: fmt.Sprintf("%d.pdf", i),
+		})
 	}
 	run := func(refuses string, codes ...string) (DownloadProgress, *memFolder, []int) {
 		to := newFolder()

@@ -73,7 +73,11 @@ func isSharingDenied(code string) bool {
 const codeStrokeSavedPrivately = "stroke_saved_privately"
 
 func (svc *Service) submitAddStroke(meetingID string, target StrokeDestination, s ink.Stroke) error {
-	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.AddStroke{Item: target.Layer.Item, Document: target.Layer.Document, Stroke: s})
+	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.AddStroke{
+		Item:     target.Layer.Item,
+		Document: target.Layer.Document,
+		Stroke:   s,
+	})
 }
 
 // EraseResult holds an erased stroke and the pieces of it, if any, that remain.
@@ -126,7 +130,11 @@ func withoutServerFields(s ink.Stroke) ink.Stroke {
 }
 
 func (svc *Service) submitEraseStrokes(meetingID string, target StrokeDestination, ids []string) error {
-	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.EraseStrokes{Item: target.Layer.Item, Document: target.Layer.Document, IDs: ids})
+	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.EraseStrokes{
+		Item:     target.Layer.Item,
+		Document: target.Layer.Document,
+		IDs:      ids,
+	})
 }
 
 func (svc *Service) submitReplaceStrokes(meetingID string, target StrokeDestination, ids []string, replacements []ink.Stroke) error {
@@ -136,7 +144,12 @@ func (svc *Service) submitReplaceStrokes(meetingID string, target StrokeDestinat
 		}
 		return svc.submitEraseStrokes(meetingID, target, ids)
 	}
-	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.ReplaceStrokes{Item: target.Layer.Item, Document: target.Layer.Document, IDs: ids, Strokes: replacements})
+	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.ReplaceStrokes{
+		Item:     target.Layer.Item,
+		Document: target.Layer.Document,
+		IDs:      ids,
+		Strokes:  replacements,
+	})
 }
 
 // pushUndo records an edit and clears the redo stack.
@@ -260,7 +273,11 @@ func (svc *Service) onCommandRefused(r replica.RefusedCommand) bool {
 	if !ok || !valid || name.Kind == protocol.StreamPrivateNotes || !isSharingDenied(r.Code) {
 		return false
 	}
-	to := StrokeDestination{Layer: meeting.LayerID{Item: add.Item, Document: add.Document}, Page: add.Stroke.Page, Version: add.Stroke.Version}
+	to := StrokeDestination{
+		Layer:   meeting.LayerID{Item: add.Item, Document: add.Document},
+		Page:    add.Stroke.Page,
+		Version: add.Stroke.Version,
+	}
 	return svc.saveAsPrivate(name.Meeting, to, withoutServerFields(add.Stroke)) == nil
 }
 

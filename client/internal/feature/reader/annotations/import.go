@@ -24,7 +24,11 @@ func (svc *Service) Import(meetingID string, file session.UploadFile, done func(
 		if err != nil {
 			return ImportResult{}, err
 		}
-		marks, err := session.Fetch(ctx, s, protocol.ReadAnnotatedCopy.With(protocol.File{Data: data}, meetingID, string(v.Position.Item), v.DocumentHash))
+		marks, err := session.Fetch(
+			ctx,
+			s,
+			protocol.ReadAnnotatedCopy.With(protocol.File{Data: data}, meetingID, string(v.Position.Item), v.DocumentHash),
+		)
 		if err != nil {
 			return ImportResult{}, err
 		}
@@ -32,7 +36,12 @@ func (svc *Service) Import(meetingID string, file session.UploadFile, done func(
 	})
 }
 
-func (svc *Service) addImported(ctx context.Context, meetingID string, at agenda.Position, marks protocol.ImportedNotes) (out ImportResult, err error) {
+func (svc *Service) addImported(
+	ctx context.Context,
+	meetingID string,
+	at agenda.Position,
+	marks protocol.ImportedNotes,
+) (out ImportResult, err error) {
 	target := svc.InkAt(meetingID, at).Target
 	target.IsShared = false
 	own := svc.device.SessionView().Notes[meetingID]
@@ -52,7 +61,8 @@ func (svc *Service) addImported(ctx context.Context, meetingID string, at agenda
 	out.Added = len(edit.added)
 	out.Skipped = marks.Skipped
 	words := func(s string) string { return strings.Join(strings.Fields(s), " ") }
-	if old := own.SpeakingNote(at.Item); err == nil && !strings.Contains(words(old), words(marks.SpeakingNote)) { // either may be the newer one
+	if old := own.SpeakingNote(at.Item); err == nil && !strings.Contains(words(old), words(marks.SpeakingNote)) {
+		// either may be the newer one
 		out.Added = out.Added + 1
 		err = svc.SetSpeakingNote(meetingID, at.Item, strings.TrimSpace(old+"\n\n"+marks.SpeakingNote))
 	}

@@ -73,7 +73,9 @@ func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 		}
 	}
 	s.fillPageSummary(&out, written)
-	out.CanClear = out.CanEraseOthersStrokes && out.SharedStrokeCount() > 0 && s.WouldCommandChangeState(newEraseCommand(t.Layer, out.Shared.StrokesOnPage(t.Page)[:1]))
+	out.CanClear = out.CanEraseOthersStrokes &&
+		out.SharedStrokeCount() > 0 &&
+		s.WouldCommandChangeState(newEraseCommand(t.Layer, out.Shared.StrokesOnPage(t.Page)[:1]))
 	return out
 }
 
@@ -226,7 +228,12 @@ func (svc *Service) MoveLaser(meetingID string, x, y float64, hide bool) {
 		return
 	}
 	t := v.Target
-	login.Session.SendLaser(meetingID, t.Layer.Item, session.LaserPointer{Page: meeting.PageRef{Document: t.Layer.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Hidden: hide})
+	login.Session.SendLaser(meetingID, t.Layer.Item, session.LaserPointer{
+		Page:   meeting.PageRef{Document: t.Layer.Document, Version: t.Version, Page: t.Page},
+		X:      x,
+		Y:      y,
+		Hidden: hide,
+	})
 }
 
 func newOpenToAllCommand(item meeting.ItemID, enabled bool) meeting.Command {

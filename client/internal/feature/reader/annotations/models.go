@@ -33,7 +33,10 @@ func (t Tool) InkTool() (tool ink.Tool, ok bool) {
 	return ink.Tool(t), true
 }
 
-var allTools = []Tool{ToolPen, ToolHighlighter, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser}
+var allTools = []Tool{
+	ToolPen, ToolHighlighter, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser,
+	ToolLasso, ToolLaser,
+}
 
 // PenSettings is the selected tool and its style. It is saved per device.
 type PenSettings struct {

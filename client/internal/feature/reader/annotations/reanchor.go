@@ -40,7 +40,13 @@ type remappedLayer struct {
 // remapLayerToVersion maps a layer's strokes to their positions in the given document version. The first result holds
 // the strokes drawn on that version, and the strokes of earlier versions that have a reliable match in that version.
 // The second result lists the pages of the strokes that have no match.
-func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerID, version int, shared bool, layer ink.Layer) (anchored ink.Layer, unanchoredPages []UnmatchedAnnotatedPage) {
+func (svc *Service) remapLayerToVersion(
+	meetingID string,
+	layerID meeting.LayerID,
+	version int,
+	shared bool,
+	layer ink.Layer,
+) (anchored ink.Layer, unanchoredPages []UnmatchedAnnotatedPage) {
 	if layer.Len() == 0 || svc.device.CurrentLogin() == nil {
 		return layer, nil
 	}
@@ -73,7 +79,10 @@ func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerI
 		now.unmatchedPages = append(now.unmatchedPages, *p)
 	}
 	slices.SortStableFunc(now.unmatchedPages, func(a, b UnmatchedAnnotatedPage) int {
-		return cmp.Or(cmp.Compare(a.Position.Place.Version, b.Position.Place.Version), cmp.Compare(a.Position.Place.Page, b.Position.Place.Page))
+		return cmp.Or(
+			cmp.Compare(a.Position.Place.Version, b.Position.Place.Version),
+			cmp.Compare(a.Position.Place.Page, b.Position.Place.Page),
+		)
 	})
 	svc.remappedLayers[key] = now
 	return now.remapped, now.unmatchedPages

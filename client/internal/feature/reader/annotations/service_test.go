@@ -48,10 +48,22 @@ func TestUndoAndRedo(t *testing.T) {
 	}{
 		{"one", func() error { return c.AddStroke("m", to, ink.Stroke{ID: "a"}) }, []string{add}},
 		{"two", func() error { return c.AddStroke("m", to, ink.Stroke{ID: "b"}) }, []string{add}},
-		{"undo", func() error { _, err := c.UndoInk("m", r.CurrentPosition("m")); return err }, []string{erase}},
-		{"undo again", func() error { _, err := c.UndoInk("m", r.CurrentPosition("m")); return err }, []string{erase}},
-		{"nothing left", func() error { _, err := c.UndoInk("m", r.CurrentPosition("m")); return err }, nil},
-		{"redo", func() error { _, err := c.RedoInk("m", r.CurrentPosition("m")); return err }, []string{add}},
+		{"undo", func() error {
+			_, err := c.UndoInk("m", r.CurrentPosition("m"))
+			return err
+		}, []string{erase}},
+		{"undo again", func() error {
+			_, err := c.UndoInk("m", r.CurrentPosition("m"))
+			return err
+		}, []string{erase}},
+		{"nothing left", func() error {
+			_, err := c.UndoInk("m", r.CurrentPosition("m"))
+			return err
+		}, nil},
+		{"redo", func() error {
+			_, err := c.RedoInk("m", r.CurrentPosition("m"))
+			return err
+		}, []string{add}},
 	} {
 		if err := step.do(); err != nil {
 			t.Errorf("%s: %q", step.name, err)

@@ -38,13 +38,19 @@ type notedPages struct {
 // Summary returns the user's notes in a meeting. The strokes of unchanged documents are the same slices in each result.
 func (svc *Service) Summary(meetingID string) Summary {
 	v := svc.device.SessionView()
-	s := notesummary.Source{State: v.Meetings[meetingID], Person: v.Me.ID, Notes: v.Notes[meetingID], Erased: v.Roster.ErasedFiles}
+	s := notesummary.Source{
+		State:  v.Meetings[meetingID],
+		Person: v.Me.ID,
+		Notes:  v.Notes[meetingID],
+		Erased: v.Roster.ErasedFiles,
+	}
 	items := s.Collect(func(id meeting.LayerID, d meeting.Document) []notesummary.Page {
 		return svc.pagesOf(meetingID, s, id, d)
 	})
 	for _, item := range items {
 		for i, d := range item.Documents {
-			item.Documents[i].IsConfidential = d.IsConfidential || slices.ContainsFunc(d.Pages, func(p notesummary.Page) bool { return v.IsFileWithheld(p.Hash) })
+			item.Documents[i].IsConfidential = d.IsConfidential ||
+				slices.ContainsFunc(d.Pages, func(p notesummary.Page) bool { return v.IsFileWithheld(p.Hash) })
 		}
 	}
 	return Summary{s.State.Exists(), offersSpeakingNotes(s.State), items}

@@ -91,7 +91,12 @@ type inkGrid struct {
 }
 
 func newGrid(img Image, width, height float64) *inkGrid {
-	g := &inkGrid{width: width, height: height, columnCount: min(int(width/cellSizePoints)+1, maxCellsPerSide), rowCount: min(int(height/cellSizePoints)+1, maxCellsPerSide)}
+	g := &inkGrid{
+		width:       width,
+		height:      height,
+		columnCount: min(int(width/cellSizePoints)+1, maxCellsPerSide),
+		rowCount:    min(int(height/cellSizePoints)+1, maxCellsPerSide),
+	}
 	g.hasInk = make([]bool, g.columnCount*g.rowCount)
 	g.inkBounds = make([]Box, g.columnCount*g.rowCount)
 	g.background = backgroundColour(img)

@@ -59,7 +59,9 @@ func boxesAlmostEqual(a, b reflow.Box) bool {
 }
 
 func TestFindFigures(t *testing.T) {
-	text := protocol.PageText{Lines: []protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 120), lineAt(100, 300, "Tán thành")}}
+	text := protocol.PageText{
+		Lines: []protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 120), lineAt(100, 300, "Tán thành")},
+	}
 	for _, c := range []struct {
 		name string
 		draw func(s pageImage)
@@ -67,16 +69,30 @@ func TestFindFigures(t *testing.T) {
 	}{
 		{"text alone", func(pageImage) {}, nil},
 		{"a picture", func(s pageImage) { s.fill(200, 400, 300, 460, color.Gray{90}) }, []reflow.Box{{200, 400, 300, 460}}},
-		{"a table's lines", func(s pageImage) { s.drawOutline(90, 290, 500, 340); s.fill(300, 290, 301, 340, color.Black) }, []reflow.Box{{90, 290, 500, 340}}},
-		{"a rule", func(s pageImage) { s.fill(200, 140, 400, 141, color.Black); s.fill(60, 90, 61, 300, color.Black) }, nil},
+		{"a table's lines", func(s pageImage) {
+			s.drawOutline(90, 290, 500, 340)
+			s.fill(300, 290, 301, 340, color.Black)
+		}, []reflow.Box{{90, 290, 500, 340}}},
+		{"a rule", func(s pageImage) {
+			s.fill(200, 140, 400, 141, color.Black)
+			s.fill(60, 90, 61, 300, color.Black)
+		}, nil},
 		{"a line around the page", func(s pageImage) { s.drawOutline(20, 20, 575, 822) }, nil},
 		{"a stamp that begins on words", func(s pageImage) { s.drawOutline(380, 134, 450, 190) }, []reflow.Box{{380, 139, 450, 190}}},
 		{"a box to tick belongs to its line", func(s pageImage) { s.drawOutline(80, 303, 90, 313) }, []reflow.Box{{80, 300, 151, 316}}},
 		{"a speck", func(s pageImage) { s.fill(300, 600, 303, 603, color.Black) }, nil},
 		{"a bullet that is drawn", func(s pageImage) { s.fill(90, 307, 94, 311, color.Black) }, nil},
-		{"words struck through", func(s pageImage) { s.fill(100, 308, 157, 309, color.Black) }, []reflow.Box{{100, 300, 118, 316}, {121, 300, 151, 316}}},
+		{
+			"words struck through",
+			func(s pageImage) { s.fill(100, 308, 157, 309, color.Black) },
+			[]reflow.Box{{100, 300, 118, 316}, {121, 300, 151, 316}},
+		},
 		{"words underlined", func(s pageImage) { s.fill(100, 314, 157, 315, color.Black) }, nil},
-		{"words that are not to be seen", func(s pageImage) { s.fill(85, 297, 200, 316, color.White) }, []reflow.Box{{100, 300, 118, 316}, {121, 300, 151, 316}}},
+		{
+			"words that are not to be seen",
+			func(s pageImage) { s.fill(85, 297, 200, 316, color.White) },
+			[]reflow.Box{{100, 300, 118, 316}, {121, 300, 151, 316}},
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newPageImage(color.White)
@@ -102,7 +118,11 @@ func TestFiguresOnDarkBackground(t *testing.T) {
 func TestFiguresWithoutImage(t *testing.T) {
 	s := newPageImage(color.White)
 	good := reflow.Image{Pix: s.Pix, Stride: s.Stride, W: s.Rect.Dx(), H: s.Rect.Dy()}
-	for name, bad := range map[string]reflow.Image{"none": {}, "short": {Pix: s.Pix[:100], Stride: s.Stride, W: good.W, H: good.H}, "narrow": {Pix: s.Pix, Stride: 4, W: good.W, H: 2}} {
+	for name, bad := range map[string]reflow.Image{
+		"none":   {},
+		"short":  {Pix: s.Pix[:100], Stride: s.Stride, W: good.W, H: good.H},
+		"narrow": {Pix: s.Pix, Stride: 4, W: good.W, H: 2},
+	} {
 		if got := reflow.FindFigures(bad, protocol.PageText{}, a4Width, a4Height); got != nil {
 			t.Errorf("%s: %v", name, got)
 		}
@@ -146,8 +166,17 @@ func TestLineChartIsOneRegion(t *testing.T) {
 		return l
 	}
 	text := protocol.PageText{Lines: []protocol.TextLine{
-		small(112, 96, "14"), small(112, 146, "10"), small(112, 236, "6"), small(150, 246, "T1"), small(500, 246, "T2"),
-		lineToRightMargin(85, 300), lineToRightMargin(85, 320), lineToRightMargin(85, 340), lineToRightMargin(85, 360), lineToRightMargin(85, 380), lineToRightMargin(85, 400),
+		small(112, 96, "14"),
+		small(112, 146, "10"),
+		small(112, 236, "6"),
+		small(150, 246, "T1"),
+		small(500, 246, "T2"),
+		lineToRightMargin(85, 300),
+		lineToRightMargin(85, 320),
+		lineToRightMargin(85, 340),
+		lineToRightMargin(85, 360),
+		lineToRightMargin(85, 380),
+		lineToRightMargin(85, 400),
 	}}
 	s := newPageImage(color.White)
 	s.drawText(text, color.Black)
@@ -156,7 +185,11 @@ func TestLineChartIsOneRegion(t *testing.T) {
 	}
 	s.fill(150, 140, 520, 180, color.Gray{90})
 	blocks := reflow.Page(text, a4Width, a4Height, s.findFigures(text))
-	if len(blocks) != 2 || blocks[0].Kind != reflow.ImageRegion || len(blocks[0].Lines) != 5 || blocks[0].Box[1] > 100 || blocks[1].Kind != reflow.Paragraph {
+	if len(blocks) != 2 ||
+		blocks[0].Kind != reflow.ImageRegion ||
+		len(blocks[0].Lines) != 5 ||
+		blocks[0].Box[1] > 100 ||
+		blocks[1].Kind != reflow.Paragraph {
 		t.Errorf("got %+v, want the chart with its five labels, then the paragraph", blocks)
 	}
 }

@@ -77,7 +77,8 @@ func (p *page) continuesParagraph(para paragraph, l line) bool {
 	switch {
 	case last.isHeaderOrFooter || l.isHeaderOrFooter:
 		return false
-	case l.box[2] < last.box[0]-4*l.height, l.box[0] > last.box[2], d < 0.5*l.height, d > most: // a short line may end left of an indented first line
+	case l.box[2] < last.box[0]-4*l.height, l.box[0] > last.box[2], d < 0.5*l.height, d > most:
+		// a short line may end left of an indented first line
 		return false
 	case l.bold != last.bold, l.height > 1.15*last.height, last.height > 1.15*l.height:
 		return false
@@ -106,7 +107,12 @@ func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 		right = max(right, l.box[2])
 	}
 	for _, l := range p.lines { // extend to the right edge of the nearby column
-		if l.imageRegionNumber == 0 && !l.isHeaderOrFooter && l.inTextColumn && overlapsHorizontally(l.box, para.lastLine().box) && abs(l.box[1]-para.lastLine().box[1]) < 40*p.bodyLineHeight && l.box[0] < para.lastLine().box[2] {
+		if l.imageRegionNumber == 0 &&
+			!l.isHeaderOrFooter &&
+			l.inTextColumn &&
+			overlapsHorizontally(l.box, para.lastLine().box) &&
+			abs(l.box[1]-para.lastLine().box[1]) < 40*p.bodyLineHeight &&
+			l.box[0] < para.lastLine().box[2] {
 			right = max(right, l.box[2])
 		}
 	}

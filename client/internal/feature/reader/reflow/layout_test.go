@@ -25,8 +25,12 @@ func classifyMarkerByRegexp(word string) listMarkerLikelihood {
 }
 
 func TestClassifyMarker(t *testing.T) {
-	for _, word := range []string{"", "-", "–", "●", "\uf0b7", "\uf100", "1.", "123)", "1234.", "(a)", "((a)", "Đ.", "đ)", "ê.", "iv.", "viiii)", "viiiii)", "XIV.", "(.",
-		".", ")", "1.2", "1.2.", "1.2.3.4", "1.2.3.4.5", "12.345", "1..2", "1.2..", "99.99.99.99.", "\xff.", "\xff", "-1", "a", "1"} {
+	for _, word := range []string{
+		"", "-", "–", "●", "\uf0b7", "\uf100", "1.", "123)", "1234.", "(a)", "((a)", "Đ.", "đ)", "ê.", "iv.", "viiii)",
+		"viiiii)", "XIV.", "(.",
+		".", ")", "1.2", "1.2.", "1.2.3.4", "1.2.3.4.5", "12.345", "1..2", "1.2..", "99.99.99.99.", "\xff.", "\xff",
+		"-1", "a", "1",
+	} {
 		if got, want := classifyListMarker(word), classifyMarkerByRegexp(word); got != want {
 			t.Errorf("%q: %d, want %d", word, got, want)
 		}

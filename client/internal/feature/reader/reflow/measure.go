@@ -87,7 +87,10 @@ func (p *page) joinListMarkersWithText() {
 	out := p.lines[:0]
 	for _, l := range p.lines {
 		n := len(out)
-		if n > 0 && len(out[n-1].sourceLineIndexes) == 1 && len(out[n-1].words) == 1 && classifyListMarker(out[n-1].words[0]) == definiteMarker {
+		if n > 0 &&
+			len(out[n-1].sourceLineIndexes) == 1 &&
+			len(out[n-1].words) == 1 &&
+			classifyListMarker(out[n-1].words[0]) == definiteMarker {
 			m := &out[n-1]
 			gap := l.box[0] - m.box[2]
 			if onSameLine(m.box, l.box) && gap >= 0 && gap < reach*l.height && !m.hasUnreliableText && !l.hasUnreliableText {

@@ -38,7 +38,13 @@ func SelectedText(t protocol.PageText, width, height float64, first, last int) s
 }
 
 // separatorBetweenLines returns the text to put between a word on prevLine and the next word on nextLine.
-func separatorBetweenLines(t protocol.PageText, text string, prevLine, nextLine int, blockOfLine map[int]int, inImageRegion map[int]bool) string {
+func separatorBetweenLines(
+	t protocol.PageText,
+	text string,
+	prevLine, nextLine int,
+	blockOfLine map[int]int,
+	inImageRegion map[int]bool,
+) string {
 	switch {
 	case prevLine == nextLine:
 		return " "

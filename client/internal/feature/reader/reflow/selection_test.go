@@ -13,8 +13,14 @@ import (
 
 func TestSelectedText(t *testing.T) {
 	p := protocol.PageText{Lines: []protocol.TextLine{
-		bold(lineAt(85, 80, "I. TÌNH HÌNH")), lineToRightMargin(85, 100), withLastWord(lineToRightMargin(85, 120), "kinh-"), lineAt(85, 140, "tế "+norm.NFD.String("Hòa")),
-		lineAt(85, 200, "Thu"), lineAt(300, 200, "100"), lineAt(85, 220, "Chi"), lineAt(300, 220, "90"),
+		bold(lineAt(85, 80, "I. TÌNH HÌNH")),
+		lineToRightMargin(85, 100),
+		withLastWord(lineToRightMargin(85, 120), "kinh-"),
+		lineAt(85, 140, "tế "+norm.NFD.String("Hòa")),
+		lineAt(85, 200, "Thu"),
+		lineAt(300, 200, "100"),
+		lineAt(85, 220, "Chi"),
+		lineAt(300, 220, "90"),
 	}}
 	words := 0
 	for _, l := range p.Lines {

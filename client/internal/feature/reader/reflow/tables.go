@@ -13,7 +13,10 @@ func (p *page) markTableCells() {
 	for i := range p.lines {
 		for k := range i {
 			a, b := &p.lines[i], &p.lines[k]
-			if a.isHeaderOrFooter || b.isHeaderOrFooter || !onSameLine(a.box, b.box) || a.inTextColumn && b.inTextColumn && !overlapsHorizontally(a.box, b.box) {
+			if a.isHeaderOrFooter ||
+				b.isHeaderOrFooter ||
+				!onSameLine(a.box, b.box) ||
+				a.inTextColumn && b.inTextColumn && !overlapsHorizontally(a.box, b.box) {
 				continue
 			}
 			a.inTable, b.inTable = true, true

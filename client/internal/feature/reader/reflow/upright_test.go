@@ -9,7 +9,10 @@ import (
 
 func TestUprightTurnsScannedPages(t *testing.T) {
 	page := func(first, second Box) protocol.PageText {
-		return protocol.PageText{Recognized: true, Lines: []protocol.TextLine{{Words: []protocol.TextWord{{Text: "a", Box: first}, {Text: "b", Box: second}}}}}
+		return protocol.PageText{
+			Recognized: true,
+			Lines:      []protocol.TextLine{{Words: []protocol.TextWord{{Text: "a", Box: first}, {Text: "b", Box: second}}}},
+		}
 	}
 	want := page(Box{10, 20, 30, 25}, Box{40, 20, 60, 25})
 	for name, c := range map[string]struct {

@@ -83,7 +83,10 @@ func TestScaleLinearStopsWhenCancelled(t *testing.T) {
 	src := randomNoiseImage(image.Rect(0, 0, 40, 40))
 	dst := image.NewRGBA(image.Rect(0, 0, 20, 20))
 	lines := 0
-	if ScaleLinear(dst, dst.Bounds(), src, src.Bounds(), func() bool { lines++; return lines < 5 }) {
+	if ScaleLinear(dst, dst.Bounds(), src, src.Bounds(), func() bool {
+		lines++
+		return lines < 5
+	}) {
 		t.Error("it was told to stop")
 	}
 	if lines != 5 {

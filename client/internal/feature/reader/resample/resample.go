@@ -90,7 +90,14 @@ type Source interface {
 // ScaleRegion scales src to size and writes the given region of the result into dst. origin is the position of dst's
 // top-left corner in the scaled image. Each worker goroutine gets a function from newContinueCheck and calls it after
 // each line. ScaleRegion returns false if any of these functions cancels the work.
-func ScaleRegion(src Source, size image.Point, region image.Rectangle, dst *image.RGBA, origin image.Point, newContinueCheck func() func() bool) bool {
+func ScaleRegion(
+	src Source,
+	size image.Point,
+	region image.Rectangle,
+	dst *image.RGBA,
+	origin image.Point,
+	newContinueCheck func() func() bool,
+) bool {
 	if region.Empty() {
 		return true
 	}
@@ -124,7 +131,12 @@ func ScaleRegion(src Source, size image.Point, region image.Rectangle, dst *imag
 func SourceBounds(src, size image.Point, region image.Rectangle) image.Rectangle {
 	x := newAxisFilter(size.X, src.X, region.Min.X, region.Max.X)
 	y := newAxisFilter(size.Y, src.Y, region.Min.Y, region.Max.Y)
-	return image.Rect(x.firstSourcePixel[0], y.firstSourcePixel[0], x.firstSourcePixel[len(x.firstSourcePixel)-1]+x.weightsPerOutputPixel, y.firstSourcePixel[len(y.firstSourcePixel)-1]+y.weightsPerOutputPixel)
+	return image.Rect(
+		x.firstSourcePixel[0],
+		y.firstSourcePixel[0],
+		x.firstSourcePixel[len(x.firstSourcePixel)-1]+x.weightsPerOutputPixel,
+		y.firstSourcePixel[len(y.firstSourcePixel)-1]+y.weightsPerOutputPixel,
+	)
 }
 
 // rowRangeScaler renders consecutive lines and caches the source rows that the next line also needs.
@@ -147,7 +159,13 @@ type scaledRow struct {
 func newRowRangeScaler(src Source, horizontal, vertical axisFilter) *rowRangeScaler {
 	left := horizontal.firstSourcePixel[0]
 	right := slices.Max(horizontal.firstSourcePixel) + horizontal.weightsPerOutputPixel
-	p := &rowRangeScaler{src: src, horizontalFilter: horizontal, verticalFilter: vertical, firstColumn: left, previousY: -1}
+	p := &rowRangeScaler{
+		src:              src,
+		horizontalFilter: horizontal,
+		verticalFilter:   vertical,
+		firstColumn:      left,
+		previousY:        -1,
+	}
 	p.sourceRow = make([]uint32, right-left)
 	p.previousRow = make([]uint32, right-left)
 	p.rows = make([]scaledRow, vertical.weightsPerOutputPixel+1)

@@ -32,7 +32,11 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {
 		p := s.People[who]
-		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.PersonName(who), Position: p.FullPosition()})
+		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{
+			Person:   who,
+			Name:     c.PersonName(who),
+			Position: p.FullPosition(),
+		})
 	}
 	roles := peopleWithRoles.Get(v.Memo, meetingID, c.ForPeople())
 	out.ChairCandidates = roles.ChairCandidates
@@ -52,7 +56,9 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.CanSetProjectorMode = c.WouldAcceptCommand(meeting.SetProjectorView{})
 	out.HasSeats = s.Seating.Shape != seating.NoSeatingPlan
 	out.DraftConclusions = c.ItemsWithDraftConclusion()
-	out.CanHandOverChair = slices.ContainsFunc(out.ChairCandidates, func(p device.PersonRow) bool { return c.WouldCommandChangeState(meeting.PassChair{To: p.ID}) })
+	out.CanHandOverChair = slices.ContainsFunc(out.ChairCandidates, func(p device.PersonRow) bool {
+		return c.WouldCommandChangeState(meeting.PassChair{To: p.ID})
+	})
 	out.TotalPlannedTime, out.TotalUsedTime = sumAgendaDurations(out.Items)
 	return out
 }
@@ -99,12 +105,22 @@ func (c meetingContext) nextStepForPhase() Step {
 	s := c.State
 	switch s.Phase {
 	case meeting.Draft:
-		return Step{Kind: StepPublishMeeting, LabelTranslationKey: "desk.publish", NeedsConfirmation: true, command: meeting.Publish{}}
+		return Step{
+			Kind:                StepPublishMeeting,
+			LabelTranslationKey: "desk.publish",
+			NeedsConfirmation:   true,
+			command:             meeting.Publish{},
+		}
 	case meeting.Published:
 		return Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_meeting", command: meeting.OpenSitting{}}
 	case meeting.Adjourned:
 		if c.itemAfter("") == "" && len(s.Agenda) > 0 {
-			return Step{Kind: StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
+			return Step{
+				Kind:                StepCloseMeeting,
+				LabelTranslationKey: "chair.close_meeting",
+				NeedsConfirmation:   true,
+				command:             meeting.Close{},
+			}
 		}
 		return Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_next_sitting", command: meeting.OpenSitting{}}
 	case meeting.Paused:
@@ -120,13 +136,28 @@ func (c meetingContext) nextAgendaStep() Step {
 	to := c.itemAfter(cur)
 	switch {
 	case cur == "" && to == "":
-		return Step{Kind: StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
+		return Step{
+			Kind:                StepCloseMeeting,
+			LabelTranslationKey: "chair.close_meeting",
+			NeedsConfirmation:   true,
+			command:             meeting.Close{},
+		}
 	case to == "":
-		return Step{Kind: StepEndLastItem, LabelTranslationKey: "chair.end_item", LabelArgs: []string{c.State.ItemNumber(cur)}, Item: cur,
-			command: meeting.SetItemState{Item: cur, To: meeting.Done}}
+		return Step{
+			Kind:                StepEndLastItem,
+			LabelTranslationKey: "chair.end_item",
+			LabelArgs:           []string{c.State.ItemNumber(cur)},
+			Item:                cur,
+			command:             meeting.SetItemState{Item: cur, To: meeting.Done},
+		}
 	}
-	st := Step{Kind: StepStartItem, LabelTranslationKey: "chair.start_item", LabelArgs: []string{c.State.ItemNumber(to)}, Item: to,
-		command: meeting.SetItemState{Item: to, To: meeting.Running}}
+	st := Step{
+		Kind:                StepStartItem,
+		LabelTranslationKey: "chair.start_item",
+		LabelArgs:           []string{c.State.ItemNumber(to)},
+		Item:                to,
+		command:             meeting.SetItemState{Item: to, To: meeting.Running},
+	}
 	if cur != "" {
 		st.Kind = StepNextItem
 		st.LabelTranslationKey = "chair.next_item"
@@ -142,7 +173,9 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 		st := c.State.Items[id].State
 		goesOnInSubItem := after == "" && c.hasOpenSubItem(id, "") &&
 			slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool { return c.State.Items[x].State != meeting.Waiting })
-		return id != after && !c.isSkippedHeading(id) && (st == meeting.Waiting || st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after))
+		return id != after &&
+			!c.isSkippedHeading(id) &&
+			(st == meeting.Waiting || st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after))
 	}
 	at := slices.Index(c.State.Agenda, after)
 	for _, id := range slices.Concat(c.State.Agenda[at+1:], c.State.Agenda[:at+1]) {
@@ -211,7 +244,8 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 			return st
 		case v.WasAnnounced() || c.State.Contents[item].MatterOf(v).IsSettled():
 			continue
-		case v.State == meeting.QuestionDisplayed && (posed.Kind == "" || v.Posed.After(posedAt)): // the projector also shows the latest question
+		case v.State == meeting.QuestionDisplayed && (posed.Kind == "" || v.Posed.After(posedAt)):
+			// the projector also shows the latest question
 			st.Kind = StepOpenVote
 			st.LabelTranslationKey = "vote.chair.open"
 			st.command = meeting.OpenVote{Item: item, Vote: v.ID, PlanDigest: v.Plan.Digest()}

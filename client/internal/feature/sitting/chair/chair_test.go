@@ -45,7 +45,14 @@ func TestNextStepWalksThroughMeeting(t *testing.T) {
 		got = append(got, step{next.Kind, next.Item})
 		m.MustExecute(who, next.command)
 	}
-	want := []step{{StepPublishMeeting, ""}, {StepOpenSitting, ""}, {StepStartItem, "1"}, {StepNextItem, "2"}, {StepEndLastItem, "2"}, {StepCloseMeeting, ""}}
+	want := []step{
+		{StepPublishMeeting, ""},
+		{StepOpenSitting, ""},
+		{StepStartItem, "1"},
+		{StepNextItem, "2"},
+		{StepEndLastItem, "2"},
+		{StepCloseMeeting, ""},
+	}
 	if !slices.Equal(got, want) || m.State.Phase != meeting.Closed {
 		t.Errorf("steps %v, want %v; then %s", got, want, m.State.Phase)
 	}
@@ -106,7 +113,9 @@ func TestOpeningCanBeUndoneUntilFirstItem(t *testing.T) {
 
 func TestChairSeesWhenProjectorHidesItem(t *testing.T) {
 	m := agendatest.New(t)
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}})
+	m.MustExecute("van", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "screen", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}},
+	})
 	m.AddItem("1", 3)
 	m.MustExecute("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"tuong", "ngan"}})
 	m.MustExecute("van", meeting.Publish{})
@@ -123,7 +132,11 @@ func TestChairSeesWhenProjectorHidesItem(t *testing.T) {
 
 func TestReporterIsOfferedFirst(t *testing.T) {
 	m := agendatest.New(t)
-	m.MustExecute("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"}})
+	m.MustExecute("van", meeting.AddItem{
+		ID:      "1",
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"},
+	})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
@@ -137,7 +150,9 @@ func TestReporterIsOfferedFirst(t *testing.T) {
 // A deputy can take the chair from their own device, and the previous chair can take it back.
 func TestDeputyTakesChair(t *testing.T) {
 	m := agendatest.New(t)
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "pho", Name: "Phó", Order: 2, Roles: []meeting.Role{meeting.Chair}}})
+	m.MustExecute("van", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "pho", Name: "Phó", Order: 2, Roles: []meeting.Role{meeting.Chair}},
+	})
 	m.MustExecute("van", meeting.Publish{})
 	can := func() (out []meeting.PersonID) {
 		for _, who := range []meeting.PersonID{"tuong", "pho", "ngan", "van"} {
@@ -177,7 +192,9 @@ func TestQuorumMatchesRollCallAfterSittingEnds(t *testing.T) {
 func TestOpeningCountsTheChairWhoOpens(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Member: true, Roles: []meeting.Role{meeting.Chair}}})
+	m.MustExecute("van", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "tuong", Name: "Tường", Member: true, Roles: []meeting.Role{meeting.Chair}},
+	})
 	m.MustExecute("van", meeting.Publish{})
 	before := consoleView(m.View("tuong"), "m", agendatest.CommandTime).OpeningQuorum
 	m.MustExecute("tuong", meeting.OpenSitting{})
@@ -206,7 +223,12 @@ func TestNextSittingGoesOnInTheSubItem(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("3", 0)
 	for _, id := range []meeting.ItemID{"3-1", "3-2"} {
-		m.MustExecute("van", meeting.AddItem{ID: id, Parent: "3", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: string(id)}})
+		m.MustExecute("van", meeting.AddItem{
+			ID:      id,
+			Parent:  "3",
+			Type:    meeting.ItemDecide,
+			Details: meeting.ItemDetails{Title: string(id)},
+		})
 	}
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
@@ -224,7 +246,12 @@ func TestNextStepSkipsABareHeading(t *testing.T) {
 	for pages, want := range map[int]meeting.ItemID{0: "3-1", 2: "3"} {
 		m := agendatest.New(t)
 		m.AddItem("3", pages)
-		m.MustExecute("van", meeting.AddItem{ID: "3-1", Parent: "3", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Tờ trình"}})
+		m.MustExecute("van", meeting.AddItem{
+			ID:      "3-1",
+			Parent:  "3",
+			Type:    meeting.ItemDecide,
+			Details: meeting.ItemDetails{Title: "Tờ trình"},
+		})
 		m.MustExecute("van", meeting.Publish{})
 		m.MustExecute("tuong", meeting.OpenSitting{})
 		if next := consoleView(m.View("tuong"), "m", m.Now).NextStep; next.Item != want {
@@ -276,7 +303,11 @@ func TestOnlyAPassedMatterSettlesAnItem(t *testing.T) {
 		plan.Question = "Thông qua?"
 		plan.Kind = c.kind
 		m.MustExecute("tuong", meeting.PrepareVote{Item: item, Vote: "v", Plan: plan})
-		m.MustExecute("tuong", meeting.EnterManualTally{Item: item, Vote: "v", Tally: poll.ManualTally{Counts: c.counts, Cast: 6, Chairman: -1}})
+		m.MustExecute("tuong", meeting.EnterManualTally{
+			Item:  item,
+			Vote:  "v",
+			Tally: poll.ManualTally{Counts: c.counts, Cast: 6, Chairman: -1},
+		})
 		m.MustExecute("tuong", meeting.AnnounceVote{Item: item, Vote: "v"})
 		if got := isSettled(m.State.Contents[item]); got != c.want {
 			t.Errorf("%+v: matters %+v", c, m.State.Contents[item].Matters())

@@ -33,10 +33,20 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 		s := v.Meetings[id]
 		me := v.Me.ID
 		presides := s.People[me].HasRole(meeting.Chair)
-		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !presides && !s.People[me].HasRole(meeting.Secretary) || svc.agenda.IsInOtherSitting(id) {
+		if s.ChairAwaySince.IsZero() ||
+			s.MayChair(me) ||
+			!presides && !s.People[me].HasRole(meeting.Secretary) ||
+			svc.agenda.IsInOtherSitting(id) {
 			continue
 		}
-		return ChairAbsence{Meeting: id, MeetingTitle: s.Title, ItemNumber: s.ItemNumber(s.Current), ChairName: s.People[s.Presiding].Name, Since: s.ChairAwaySince, UserCanPreside: presides}
+		return ChairAbsence{
+			Meeting:        id,
+			MeetingTitle:   s.Title,
+			ItemNumber:     s.ItemNumber(s.Current),
+			ChairName:      s.People[s.Presiding].Name,
+			Since:          s.ChairAwaySince,
+			UserCanPreside: presides,
+		}
 	}
 	return ChairAbsence{}
 }

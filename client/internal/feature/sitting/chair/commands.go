@@ -29,5 +29,8 @@ func (svc *Service) SubmitForSitting(meetingID string, cmd meeting.Command) erro
 
 // HandOverChair makes another person the presiding chair.
 func (svc *Service) HandOverChair(meetingID string, newChair meeting.PersonID) error {
-	return svc.device.Submit(meetingID, meeting.PassChair{To: newChair, ExpectedChair: svc.device.SessionView().Meetings[meetingID].Presiding})
+	return svc.device.Submit(meetingID, meeting.PassChair{
+		To:            newChair,
+		ExpectedChair: svc.device.SessionView().Meetings[meetingID].Presiding,
+	})
 }

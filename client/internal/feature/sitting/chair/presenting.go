@@ -10,13 +10,17 @@ import (
 // WithdrawPresenterRequest withdraws the user's request to present.
 func (svc *Service) WithdrawPresenterRequest(meetingID string) error {
 	me := svc.device.SessionView().Me.ID
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CancelPresenterRequest{Item: i, Person: me} })
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
+		return meeting.CancelPresenterRequest{Item: i, Person: me}
+	})
 }
 
 // TakePresenterRole makes the user the presenter. Only the chair may call it.
 func (svc *Service) TakePresenterRole(meetingID string) error {
 	me := svc.device.SessionView().Me.ID
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.GivePresenter{Item: i, To: me} })
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
+		return meeting.GivePresenter{Item: i, To: me}
+	})
 }
 
 // PresenterCandidates lists whom the user can make the presenter of the running item, its reporter first. The caller must

@@ -138,7 +138,9 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	out.PresenterName = p.PresenterName
 	out.Position = p.Position
 	c.fillSpeakers(&out)
-	out.PresenterIsReporter = p.PresenterName != "" && !p.PresenterIsAbsent && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
+	out.PresenterIsReporter = p.PresenterName != "" &&
+		!p.PresenterIsAbsent &&
+		s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = votes.BuildVoteOnProjector(v, meetingID, deviceTime, s.Current)
 	d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document)
 	shown, _ := d.Version(p.Position.Place.Version)

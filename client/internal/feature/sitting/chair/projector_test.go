@@ -17,7 +17,15 @@ import (
 func TestPickMeetingForProjector(t *testing.T) {
 	noon := time.Date(2026, 11, 23, 12, 0, 0, 0, time.Local)
 	at := func(id string, p meeting.Phase, starts, since time.Duration, functions ...string) protocol.MeetingSummary {
-		return protocol.MeetingSummary{ID: id, Phase: string(p), Starts: noon.Add(starts), Ends: noon.Add(starts + 2*time.Hour), Since: noon.Add(since), Changed: noon, Roles: functions}
+		return protocol.MeetingSummary{
+			ID:      id,
+			Phase:   string(p),
+			Starts:  noon.Add(starts),
+			Ends:    noon.Add(starts + 2*time.Hour),
+			Since:   noon.Add(since),
+			Changed: noon,
+			Roles:   functions,
+		}
 	}
 	type list = []protocol.MeetingSummary
 	const day = 24 * time.Hour
@@ -26,23 +34,90 @@ func TestPickMeetingForProjector(t *testing.T) {
 		want    string
 		awaited bool
 	}{
-		"nothing today":             {list{at("a", meeting.Published, day, -day), at("b", meeting.Closed, -day, -day), at("c", meeting.Published, -day, -3*day)}, "", false},
-		"today's next":              {list{at("late", meeting.Published, 6*time.Hour, -day), at("next", meeting.Published, 2*time.Hour, -day)}, "next", true},
-		"it runs":                   {list{at("next", meeting.Published, time.Minute, -day), at("runs", meeting.Open, -3*time.Hour, -time.Hour)}, "runs", false},
-		"in a break":                {list{at("runs", meeting.Paused, -3*time.Hour, -time.Hour)}, "runs", false},
-		"two halls":                 {list{at("there", meeting.Open, -3*time.Hour, -time.Hour), at("here", meeting.Open, -time.Hour, -time.Hour, "projector")}, "here", false},
-		"just ended":                {list{at("over", meeting.Closed, -3*time.Hour, -10*time.Minute), at("next", meeting.Published, 2*time.Hour, -day)}, "over", false},
-		"long ended":                {list{at("over", meeting.Closed, -3*time.Hour, -20*time.Minute), at("next", meeting.Published, 2*time.Hour, -day)}, "next", true},
-		"ended, the next is near":   {list{at("over", meeting.Closed, -3*time.Hour, -10*time.Minute), at("next", meeting.Published, 10*time.Minute, -day)}, "next", true},
-		"the morning's sitting":     {list{at("both", meeting.Adjourned, -4*time.Hour, -10*time.Minute)}, "both", false},
-		"before the afternoon's":    {list{at("both", meeting.Adjourned, -4*time.Hour, -time.Hour)}, "both", true},
-		"the second day of several": {list{{ID: "long", Phase: string(meeting.Adjourned), Starts: noon.Add(-day), Ends: noon.Add(day), Since: noon.Add(-20 * time.Hour), Changed: noon}}, "long", true},
-		"yesterday's was not ended": {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour, "projector"), at("runs", meeting.Open, -time.Hour, -time.Hour)}, "runs", false},
-		"before today's first":      {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour), at("next", meeting.Published, time.Hour, 0)}, "next", true},
-		"the morning's not ended":   {list{at("forgotten", meeting.Paused, -4*time.Hour, -4*time.Hour), at("runs", meeting.Open, -time.Hour, -time.Hour)}, "runs", false},
-		"without a planned time":    {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour), {ID: "runs", Phase: string(meeting.Open), Since: noon.Add(-time.Hour)}}, "runs", false},
-		"nothing else is on":        {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour)}, "forgotten", false},
-		"closed the day after":      {list{at("over", meeting.Closed, -27*time.Hour, -24*time.Hour), at("next", meeting.Published, 2*time.Hour, 0)}, "next", true},
+		"nothing today": {
+			list{at("a", meeting.Published, day, -day), at("b", meeting.Closed, -day, -day), at("c", meeting.Published, -day, -3*day)},
+			"",
+			false,
+		},
+		"today's next": {
+			list{at("late", meeting.Published, 6*time.Hour, -day), at("next", meeting.Published, 2*time.Hour, -day)},
+			"next",
+			true,
+		},
+		"it runs": {
+			list{at("next", meeting.Published, time.Minute, -day), at("runs", meeting.Open, -3*time.Hour, -time.Hour)},
+			"runs",
+			false,
+		},
+		"in a break": {list{at("runs", meeting.Paused, -3*time.Hour, -time.Hour)}, "runs", false},
+		"two halls": {
+			list{at("there", meeting.Open, -3*time.Hour, -time.Hour), at("here", meeting.Open, -time.Hour, -time.Hour, "projector")},
+			"here",
+			false,
+		},
+		"just ended": {
+			list{at("over", meeting.Closed, -3*time.Hour, -10*time.Minute), at("next", meeting.Published, 2*time.Hour, -day)},
+			"over",
+			false,
+		},
+		"long ended": {
+			list{at("over", meeting.Closed, -3*time.Hour, -20*time.Minute), at("next", meeting.Published, 2*time.Hour, -day)},
+			"next",
+			true,
+		},
+		"ended, the next is near": {
+			list{at("over", meeting.Closed, -3*time.Hour, -10*time.Minute), at("next", meeting.Published, 10*time.Minute, -day)},
+			"next",
+			true,
+		},
+		"the morning's sitting":  {list{at("both", meeting.Adjourned, -4*time.Hour, -10*time.Minute)}, "both", false},
+		"before the afternoon's": {list{at("both", meeting.Adjourned, -4*time.Hour, -time.Hour)}, "both", true},
+		"the second day of several": {
+			list{
+				{
+					ID:      "long",
+					Phase:   string(meeting.Adjourned),
+					Starts:  noon.Add(-day),
+					Ends:    noon.Add(day),
+					Since:   noon.Add(-20 * time.Hour),
+					Changed: noon,
+				},
+			},
+			"long",
+			true,
+		},
+		"yesterday's was not ended": {
+			list{
+				at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour, "projector"),
+				at("runs", meeting.Open, -time.Hour, -time.Hour),
+			},
+			"runs",
+			false,
+		},
+		"before today's first": {
+			list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour), at("next", meeting.Published, time.Hour, 0)},
+			"next",
+			true,
+		},
+		"the morning's not ended": {
+			list{at("forgotten", meeting.Paused, -4*time.Hour, -4*time.Hour), at("runs", meeting.Open, -time.Hour, -time.Hour)},
+			"runs",
+			false,
+		},
+		"without a planned time": {
+			list{
+				at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour),
+				{ID: "runs", Phase: string(meeting.Open), Since: noon.Add(-time.Hour)},
+			},
+			"runs",
+			false,
+		},
+		"nothing else is on": {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour)}, "forgotten", false},
+		"closed the day after": {
+			list{at("over", meeting.Closed, -27*time.Hour, -24*time.Hour), at("next", meeting.Published, 2*time.Hour, 0)},
+			"next",
+			true,
+		},
 	} {
 		m, awaited, ok := pickMeetingForProjector(c.list, noon)
 		if m.ID != c.want || awaited != c.awaited || ok != (c.want != "") {
@@ -62,7 +137,9 @@ func TestProjectorListsExpectedAttendees(t *testing.T) {
 	add("one", 6, meeting.Guest)
 	add("two", 7, meeting.Guest)
 	add("screen", 8, meeting.Projector)
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "deputy", Name: "deputy", Order: 9, StandInFor: "busy"}})
+	m.MustExecute("van", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "deputy", Name: "deputy", Order: 9, StandInFor: "busy"},
+	})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("van", meeting.GiveRSVP{Person: "ill", Reply: meeting.Absent, Reason: "ốm"})
 	m.MustExecute("van", meeting.GiveRSVP{Person: "away", Reply: meeting.SendsSubstitute, Name: "Chi"})
@@ -171,8 +248,14 @@ func TestProjectorShowsSpeaker(t *testing.T) {
 func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)
-	m.MustExecute("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ", Reporter: "ngan"}})
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "screen", Name: "screen", Roles: []meeting.Role{meeting.Projector}}})
+	m.MustExecute("van", meeting.AddItem{
+		ID:      "2",
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ", Reporter: "ngan"},
+	})
+	m.MustExecute("van", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "screen", Name: "screen", Roles: []meeting.Role{meeting.Projector}},
+	})
 	m.MustExecute("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"screen", "tuong", "van"}})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
@@ -202,7 +285,11 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 
 func TestSecondSittingWithoutTheReporter(t *testing.T) { // [C13]
 	m := agendatest.New(t)
-	m.MustExecute("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"}})
+	m.MustExecute("van", meeting.AddItem{
+		ID:      "1",
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"},
+	})
 	m.MustExecute("van", meeting.Publish{})
 	start := func() ProjectorView {
 		m.MustExecute("tuong", meeting.OpenSitting{})

@@ -65,7 +65,12 @@ func (p itemProgress) debateSteps() []Step {
 	case p.isAnswering:
 		return []Step{{Kind: StepEndSpeech, LabelTranslationKey: "question.settle", Item: p.item, Person: p.speaker}}
 	case p.nextSpeaker != "" && p.nextSpeaker != p.speaker: // somebody who raises a point of order may also be next
-		return []Step{{Kind: StepCallSpeaker, LabelTranslationKey: "floor.invite_short", Item: p.item, Person: p.nextSpeaker}}
+		return []Step{{
+			Kind:                StepCallSpeaker,
+			LabelTranslationKey: "floor.invite_short",
+			Item:                p.item,
+			Person:              p.nextSpeaker,
+		}}
 	case p.speaker != "":
 		return []Step{{Kind: StepEndSpeech, LabelTranslationKey: "chair.end_speech", Item: p.item, Person: p.speaker}}
 	case p.hasQuestions:
@@ -91,8 +96,14 @@ func (p itemProgress) stageBefore(next StepKind) Stage {
 func (c meetingContext) itemProgress() itemProgress {
 	id := c.State.Current
 	content := c.State.Contents[id]
-	p := itemProgress{item: id, speaker: content.Floor.Speech.Person, hadSpeeches: len(content.Floor.History) > 0,
-		hasDraft: slices.Contains(c.ItemsWithDraftConclusion(), id), vote: c.nextVoteStep(id), leave: c.nextAgendaStep()}
+	p := itemProgress{
+		item:        id,
+		speaker:     content.Floor.Speech.Person,
+		hadSpeeches: len(content.Floor.History) > 0,
+		hasDraft:    slices.Contains(c.ItemsWithDraftConclusion(), id),
+		vote:        c.nextVoteStep(id),
+		leave:       c.nextAgendaStep(),
+	}
 	if queue := content.Floor.Requests; len(queue) > 0 {
 		p.nextSpeaker = queue[0].Person
 	}
@@ -143,5 +154,6 @@ func isSettled(c meeting.Content) bool {
 	matters := slices.DeleteFunc(c.Matters(), func(m meeting.Matter) bool {
 		return m.Kind == meeting.Procedural || !slices.ContainsFunc(m.Votes, func(v meeting.Voting) bool { return !v.Plan.InAdvance })
 	})
-	return !conclusion.ApprovedAt.IsZero() || len(matters) > 0 && !slices.ContainsFunc(matters, func(m meeting.Matter) bool { return !m.IsSettled() })
+	return !conclusion.ApprovedAt.IsZero() ||
+		len(matters) > 0 && !slices.ContainsFunc(matters, func(m meeting.Matter) bool { return !m.IsSettled() })
 }

@@ -134,7 +134,10 @@ func (svc *Service) ReturnToItem(meetingID string) (err error) {
 
 // commandsToRestoreItem returns the commands that restore the item's guests, presenter and queue.
 func (l itemUndoState) commandsToRestoreItem(s meeting.State) (out []meeting.Command) {
-	for as, who := range map[attendance.Presence][]meeting.PersonID{attendance.CalledIntoRoom: l.calledGuests, attendance.Present: l.guestsInRoom} {
+	for as, who := range map[attendance.Presence][]meeting.PersonID{
+		attendance.CalledIntoRoom: l.calledGuests,
+		attendance.Present:        l.guestsInRoom,
+	} {
 		if len(who) > 0 {
 			out = append(out, meeting.SetGuestPresence{Item: l.item, People: who, As: as})
 		}

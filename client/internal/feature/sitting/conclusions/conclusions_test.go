@@ -24,13 +24,24 @@ func TestConclusionPermissionsByRole(t *testing.T) {
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
 	v := seen("van")
-	if !v.CanWrite || v.CanApprove || v.CanShowOnProjector || v.Item.Conclusion.Revision != 0 || len(v.Speakers) != 1 || v.Speakers[0].Name != "Ngân" {
+	if !v.CanWrite ||
+		v.CanApprove ||
+		v.CanShowOnProjector ||
+		v.Item.Conclusion.Revision != 0 ||
+		len(v.Speakers) != 1 ||
+		v.Speakers[0].Name != "Ngân" {
 		t.Errorf("before anything is written: %+v", v)
 	}
 	for _, text := range []string{"Một", "Hai"} {
 		m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: text})
 	}
-	if v := seen("tuong"); !v.CanApprove || !v.CanShowOnProjector || v.ShownOnProjector || v.Item.Conclusion.Text != "Hai" || v.Item.Conclusion.AuthorName != "Vân" || len(v.EarlierRevisions) != 1 || v.EarlierRevisions[0].Text != "Một" {
+	if v := seen("tuong"); !v.CanApprove ||
+		!v.CanShowOnProjector ||
+		v.ShownOnProjector ||
+		v.Item.Conclusion.Text != "Hai" ||
+		v.Item.Conclusion.AuthorName != "Vân" ||
+		len(v.EarlierRevisions) != 1 ||
+		v.EarlierRevisions[0].Text != "Một" {
 		t.Errorf("the chair: %+v", v)
 	}
 	m.MustExecute("tuong", meeting.ApproveConclusion{Item: "1", Number: 2})

@@ -67,7 +67,14 @@ func (svc *Service) Corrections(meetingID string, sitting int) CorrectionsView {
 	for _, item := range append([]meeting.ItemID{""}, c.State.Agenda...) {
 		corrections := c.State.Secretariat[item].SpeakerCorrections()
 		for _, n := range c.State.Secretariat[item].Notes {
-			row := NoteRow{ID: n.ID, Item: item, ItemNumber: numbers[item], At: n.At, Speaker: c.PersonName(n.Speaker), Text: n.Text}
+			row := NoteRow{
+				ID:         n.ID,
+				Item:       item,
+				ItemNumber: numbers[item],
+				At:         n.At,
+				Speaker:    c.PersonName(n.Speaker),
+				Text:       n.Text,
+			}
 			out.Notes = append(out.Notes, SpokenNote{row, n.Speaker, c.correction(corrections[n.ID])})
 		}
 	}
@@ -93,7 +100,12 @@ func (c meetingContext) attendees(sitting int) (out []Attendee) {
 			continue
 		}
 		last, corrected := c.State.Secretariat[""].AttendanceCorrection(sitting, p.Person)
-		row := Attendee{PersonRow: agenda.PersonRowOf(p), Stay: stays[p.Person].Stay(), Excuse: last.Excuse, Correction: c.correction(last)}
+		row := Attendee{
+			PersonRow:  agenda.PersonRowOf(p),
+			Stay:       stays[p.Person].Stay(),
+			Excuse:     last.Excuse,
+			Correction: c.correction(last),
+		}
 		if reply := c.State.InvitationAnswerOf(p.Person); !corrected && len(row.Spans) == 0 && reply.Reason != "" {
 			row.As = attendance.Absent
 			row.Excuse = reply.Reason

@@ -154,8 +154,13 @@ func (c meetingContext) itemForNextNote(itemID meeting.ItemID) meeting.ItemID {
 }
 
 func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID]string) ItemForNotes {
-	return ItemForNotes{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current,
-		Restricted: c.State.Items[id].Restricted}
+	return ItemForNotes{
+		ID:         id,
+		Number:     numbers[id],
+		Title:      c.State.ItemDetails(id).Title,
+		Running:    id != "" && id == c.State.Current,
+		Restricted: c.State.Items[id].Restricted,
+	}
 }
 
 // newestNoteRows returns the newest notes of one item, or of all visible items if itemID is "".
@@ -173,7 +178,15 @@ func (c meetingContext) newestNoteRows(itemID meeting.ItemID, limit int) (out []
 		notes := left[newest]
 		n := notes[len(notes)-1]
 		left[newest] = notes[:len(notes)-1]
-		row := NoteRow{ID: n.ID, Item: newest, ItemNumber: numbers[newest], At: n.At, Speaker: c.PersonName(n.Speaker), Text: n.Text, Edited: !n.EditedAt.IsZero()}
+		row := NoteRow{
+			ID:         n.ID,
+			Item:       newest,
+			ItemNumber: numbers[newest],
+			At:         n.At,
+			Speaker:    c.PersonName(n.Speaker),
+			Text:       n.Text,
+			Edited:     !n.EditedAt.IsZero(),
+		}
 		if n.By != c.Me {
 			row.AuthorName = c.PersonName(n.By)
 		}
@@ -240,7 +253,12 @@ func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text strin
 	svc.mu.Lock()
 	draft := svc.draftsByMeeting[meetingID]
 	svc.mu.Unlock()
-	err = svc.device.Submit(meetingID, meeting.TakeNote{Item: draft.Item, Note: secretariat.NoteID(uuid.NewString()), At: draft.StartedAt, Text: text})
+	err = svc.device.Submit(meetingID, meeting.TakeNote{
+		Item: draft.Item,
+		Note: secretariat.NoteID(uuid.NewString()),
+		At:   draft.StartedAt,
+		Text: text,
+	})
 	if err == nil {
 		svc.UpdateNoteDraft(meetingID, itemID, "")
 	}

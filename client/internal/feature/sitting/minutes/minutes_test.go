@@ -55,7 +55,12 @@ func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
 func TestOnlySecretariesHaveNotes(t *testing.T) {
 	m := meetingInSitting(t)
 	for n, item := range []meeting.ItemID{"", "1", "2", "1"} {
-		m.MustExecute("van", meeting.TakeNote{Item: item, Note: []meeting.TakeNote{{Note: "a"}, {Note: "b"}, {Note: "c"}, {Note: "d"}}[n].Note, At: agendatest.CommandTime.Add(time.Duration(n-9) * time.Minute), Text: "Ghi"})
+		m.MustExecute("van", meeting.TakeNote{
+			Item: item,
+			Note: []meeting.TakeNote{{Note: "a"}, {Note: "b"}, {Note: "c"}, {Note: "d"}}[n].Note,
+			At:   agendatest.CommandTime.Add(time.Duration(n-9) * time.Minute),
+			Text: "Ghi",
+		})
 	}
 	order := func(who meeting.PersonID, of meeting.ItemID, limit int) (out string, total int) {
 		v := buildView(newMeetingContext(m.View(who), "m", agendatest.CommandTime), of, limit, noteDraft{})
@@ -100,7 +105,9 @@ func TestCorrectionsShowAttendanceAndSpeakers(t *testing.T) {
 
 func TestEditThatCannotBeSavedIsKept(t *testing.T) {
 	edits := RestoreTextEdits("")
-	edits.SetServerText(protocol.OfficialText{Passages: []protocol.Passage{{ID: "a", Text: "A", ETag: "1"}, {ID: "b", Text: "B", ETag: "2"}}})
+	edits.SetServerText(protocol.OfficialText{
+		Passages: []protocol.Passage{{ID: "a", Text: "A", ETag: "1"}, {ID: "b", Text: "B", ETag: "2"}},
+	})
 	edits.SetText("a", strings.Repeat("x", protocol.MaxPassage+1))
 	edits.SetText("b", "Typed")
 	if c, _ := edits.NextChange(); c.ID != "b" {

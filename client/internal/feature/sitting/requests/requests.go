@@ -68,8 +68,13 @@ func (svc *Service) AssistanceRequests(meetingID string) View {
 
 func buildView(c agenda.MeetingContext) View {
 	s := c.State
-	out := View{CanRequestAssistance: s.MayRead(c.Me, meeting.InboxStream(c.Me)) && s.MayCheckIn(c.Me, c.CalendarTime()), CanHandleRequests: s.MayRead(c.Me, meeting.SecretariatStream("")) && s.Phase != meeting.Closed}
-	out.CanSendAnnouncements = s.Phase != meeting.Draft && s.Phase != meeting.Closed && (s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me))
+	out := View{
+		CanRequestAssistance: s.MayRead(c.Me, meeting.InboxStream(c.Me)) && s.MayCheckIn(c.Me, c.CalendarTime()),
+		CanHandleRequests:    s.MayRead(c.Me, meeting.SecretariatStream("")) && s.Phase != meeting.Closed,
+	}
+	out.CanSendAnnouncements = s.Phase != meeting.Draft &&
+		s.Phase != meeting.Closed &&
+		(s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me))
 	if s.MaySeeItem(c.Me, s.Current) {
 		out.Item = s.Current
 	}
@@ -86,7 +91,12 @@ func buildView(c agenda.MeetingContext) View {
 			if request.IsPending() {
 				p, _ := s.Person(request.Person)
 				_, there := s.People[request.Person]
-				out.OpenRequests = append(out.OpenRequests, AssistanceRequest{request, agenda.PersonRowOf(p), s.Seating.SeatOf(request.Person), !there})
+				out.OpenRequests = append(out.OpenRequests, AssistanceRequest{
+					request,
+					agenda.PersonRowOf(p),
+					s.Seating.SeatOf(request.Person),
+					!there,
+				})
 			}
 		}
 	}
@@ -148,6 +158,10 @@ func (svc *Service) DismissAnnouncement(meetingID string, id secretariat.Announc
 		return
 	}
 	all := append(svc.dismissedAnnouncementIDs(meetingID), string(id))
-	_ = login.UserCache.SaveRecord(dismissedAnnouncementsRecordName(meetingID), []byte(strings.Join(all[max(0, len(all)-maxDismissedAnnouncements):], " "))) // on failure the announcement is shown again
+	// on failure the announcement is shown again
+	_ = login.UserCache.SaveRecord(
+		dismissedAnnouncementsRecordName(meetingID),
+		[]byte(strings.Join(all[max(0, len(all)-maxDismissedAnnouncements):], " ")),
+	)
 	svc.device.MarkChanged()
 }

@@ -28,7 +28,11 @@ func TestRequestViewByRole(t *testing.T) {
 	if !v.CanRequestAssistance || v.CanHandleRequests || v.CanSendAnnouncements || len(v.OwnRequests) != 1 || len(v.OpenRequests) != 0 {
 		t.Errorf("who called: %+v", v)
 	}
-	if v := viewAs(m, "van"); !v.CanHandleRequests || !v.CanSendAnnouncements || len(v.OpenRequests) != 1 || v.OpenRequests[0].Requester.Name != "Ngân" || len(v.OwnRequests) != 0 {
+	if v := viewAs(m, "van"); !v.CanHandleRequests ||
+		!v.CanSendAnnouncements ||
+		len(v.OpenRequests) != 1 ||
+		v.OpenRequests[0].Requester.Name != "Ngân" ||
+		len(v.OwnRequests) != 0 {
 		t.Errorf("a secretary: %+v", v)
 	}
 	m.MustExecute("van", meeting.SetServiceState{Call: "a", State: secretariat.ServiceRequestDone})

@@ -41,7 +41,10 @@ type Attendee struct {
 
 // IsExpected reports whether the person has no attendance entry yet and has not declined.
 func (a Attendee) IsExpected() bool {
-	return a.Presence == "" && !a.hasStandIn && a.InvitationResponse.Reply != meeting.Absent && a.InvitationResponse.Reply != meeting.SendsSubstitute
+	return a.Presence == "" &&
+		!a.hasStandIn &&
+		a.InvitationResponse.Reply != meeting.Absent &&
+		a.InvitationResponse.Reply != meeting.SendsSubstitute
 }
 
 // AttendanceView is the view model of the attendance list for the current or next sitting.
@@ -96,7 +99,11 @@ func QuorumForAttendanceList(c agenda.MeetingContext) Quorum {
 	out := QuorumOf(c)
 	if showsAttendanceOfEndedSitting(c) {
 		rule := poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body))
-		out.Quorum = countedQuorum.Get(c.View.Memo, c.ID+"/ended", quorumInput{c.State.People, c.State.RollCall(len(c.State.Sittings)), rule})
+		out.Quorum = countedQuorum.Get(c.View.Memo, c.ID+"/ended", quorumInput{
+			c.State.People,
+			c.State.RollCall(len(c.State.Sittings)),
+			rule,
+		})
 	}
 	return out
 }
@@ -168,8 +175,14 @@ var invitees = memo.New("invitees", func(c inviteesInput) []Attendee {
 	var members, others []Attendee
 	standIns := c.State.StandIns()
 	for _, p := range c.Participants() {
-		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest),
-			InvitationResponse: c.State.InvitationAnswerOf(p.Person), CanBeExcused: p.ExpectsRSVP(), mayComeLate: p.IsGuest()}
+		row := Attendee{
+			PersonRow:          agenda.PersonRowOf(p),
+			IsMember:           p.Member,
+			IsGuest:            p.HasRole(meeting.Guest),
+			InvitationResponse: c.State.InvitationAnswerOf(p.Person),
+			CanBeExcused:       p.ExpectsRSVP(),
+			mayComeLate:        p.IsGuest(),
+		}
 		_, row.hasStandIn = standIns[p.Person]
 		if !c.ShowsReasons {
 			row.InvitationResponse.Reason = ""
@@ -221,7 +234,11 @@ func (svc *Service) CheckIn(meetingID string) error {
 
 // RecordPresence records one attendance status for the given people. There must be at least one.
 func (svc *Service) RecordPresence(meetingID string, people []meeting.PersonID, presence attendance.Presence) error {
-	return svc.device.Submit(meetingID, meeting.RecordPresence{People: people, As: presence, Sitting: svc.Attendance(meetingID).SittingNumber})
+	return svc.device.Submit(meetingID, meeting.RecordPresence{
+		People:  people,
+		As:      presence,
+		Sitting: svc.Attendance(meetingID).SittingNumber,
+	})
 }
 
 // MarkAllPresent records as present everyone who has no attendance entry yet, except the people who declined the
@@ -237,5 +254,10 @@ func (svc *Service) MarkAllPresent(meetingID string) error {
 	if len(who) == 0 {
 		return nil
 	}
-	return svc.device.Submit(meetingID, meeting.RecordPresence{People: who, As: attendance.Present, Sitting: list.SittingNumber, OnlyUnrecorded: true})
+	return svc.device.Submit(meetingID, meeting.RecordPresence{
+		People:         who,
+		As:             attendance.Present,
+		Sitting:        list.SittingNumber,
+		OnlyUnrecorded: true,
+	})
 }

@@ -28,7 +28,13 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 	v := m.View("van")
 	out := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.CommandTime))
 	q := out.Quorum
-	if q.Members != 2 || q.Present != 1 || q.Needed != 2 || q.RuleCitation != "" || !out.CanRecordAttendance || out.StandInCount != 1 || out.OtherAttendeeCount != 1 {
+	if q.Members != 2 ||
+		q.Present != 1 ||
+		q.Needed != 2 ||
+		q.RuleCitation != "" ||
+		!out.CanRecordAttendance ||
+		out.StandInCount != 1 ||
+		out.OtherAttendeeCount != 1 {
 		t.Errorf("%+v", out)
 	}
 	if len(out.Rows) != 5 || out.Rows[0].ID != "tuong" || out.Rows[1].ID != "ngan" {
@@ -40,8 +46,12 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 		}
 	}
 	// Use a custom committee rule that lets stand-ins vote.
-	v.Roster.VotingRules = map[roster.RuleID]roster.Rule{"own": {ID: "own", Name: "Quy chế", Source: "12/2026", Date: "2026-09-05", Quorum: roster.Fraction{Num: 2, Den: 3}, StandIns: true}}
-	if q := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.CommandTime)).Quorum; q.RuleCitation != "Quy chế (12/2026)" || !q.IsMet() {
+	v.Roster.VotingRules = map[roster.RuleID]roster.Rule{
+		"own": {ID: "own", Name: "Quy chế", Source: "12/2026", Date: "2026-09-05", Quorum: roster.Fraction{Num: 2, Den: 3}, StandIns: true},
+	}
+	if q := attendanceView(
+		agenda.NewMeetingContext(v, "m", agendatest.CommandTime),
+	).Quorum; q.RuleCitation != "Quy chế (12/2026)" || !q.IsMet() {
 		t.Errorf("by the committee's own rule: %+v", q)
 	}
 	if attendanceView(agenda.NewMeetingContext(m.View("tuong"), "m", agendatest.CommandTime)).CanRecordAttendance {

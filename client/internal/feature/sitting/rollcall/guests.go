@@ -69,7 +69,14 @@ func guestCallFor(v session.View) RequestForGuestToEnter {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s := v.Meetings[id]
 		if last := s.Items[s.Current].Guests.LatestEntry(v.Me.ID); last.As == attendance.CalledIntoRoom {
-			return RequestForGuestToEnter{Meeting: id, MeetingTitle: s.Title, Item: s.Current, ItemNumber: s.ItemNumber(s.Current), FormOfAddress: s.Address, Since: last.At}
+			return RequestForGuestToEnter{
+				Meeting:       id,
+				MeetingTitle:  s.Title,
+				Item:          s.Current,
+				ItemNumber:    s.ItemNumber(s.Current),
+				FormOfAddress: s.Address,
+				Since:         last.At,
+			}
 		}
 	}
 	return RequestForGuestToEnter{}
@@ -77,5 +84,9 @@ func guestCallFor(v session.View) RequestForGuestToEnter {
 
 // AcceptGuestCall records that the user has entered the room after being called.
 func (svc *Service) AcceptGuestCall(call RequestForGuestToEnter) error {
-	return svc.device.Submit(call.Meeting, meeting.SetGuestPresence{Item: call.Item, People: []meeting.PersonID{svc.device.SessionView().Me.ID}, As: attendance.Present})
+	return svc.device.Submit(call.Meeting, meeting.SetGuestPresence{
+		Item:   call.Item,
+		People: []meeting.PersonID{svc.device.SessionView().Me.ID},
+		As:     attendance.Present,
+	})
 }

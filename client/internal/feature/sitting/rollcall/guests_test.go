@@ -12,7 +12,9 @@ import (
 func TestGuestsOfRunningItem(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"khach", "moi"} {
-		m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}}})
+		m.MustExecute("van", meeting.SetParticipant{
+			Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}},
+		})
 	}
 	m.AddItem("1", 0)
 	m.AddItem("2", 0)

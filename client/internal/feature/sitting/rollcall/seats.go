@@ -97,7 +97,12 @@ var seats = memo.New("seats", func(list seatsInput) SeatsView {
 	}
 	for _, r := range list.Rows {
 		if _, stands := people[r.ID]; stands && plan.Shape != seating.NoSeatingPlan {
-			out.PeopleWithoutSeat = append(out.PeopleWithoutSeat, SeatRow{Person: r.PersonRow, Presence: r.Presence, IsSpeaking: r.ID == speaker, IsGuest: r.IsGuest})
+			out.PeopleWithoutSeat = append(out.PeopleWithoutSeat, SeatRow{
+				Person:     r.PersonRow,
+				Presence:   r.Presence,
+				IsSpeaking: r.ID == speaker,
+				IsGuest:    r.IsGuest,
+			})
 		}
 	}
 	return out

@@ -27,7 +27,9 @@ func TestSeatsShowPresenceSpeakerAndUnseated(t *testing.T) {
 	if len(v.Seats) != 3 || v.Seats[0].Person.ID != "tuong" || v.Seats[0].Presence != attendance.Present || v.CanAssignSeats {
 		t.Fatalf("the chair sees %+v", v)
 	}
-	if len(v.PeopleWithoutSeat) != 1 || v.PeopleWithoutSeat[0].Person.ID != "muon" || v.PeopleWithoutSeat[0].Presence != attendance.Present {
+	if len(v.PeopleWithoutSeat) != 1 ||
+		v.PeopleWithoutSeat[0].Person.ID != "muon" ||
+		v.PeopleWithoutSeat[0].Presence != attendance.Present {
 		t.Errorf("without a seat: %+v", v.PeopleWithoutSeat)
 	}
 }

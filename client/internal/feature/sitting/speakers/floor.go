@@ -132,7 +132,13 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	}
 	for _, w := range f.Requests {
 		p, _ := s.Person(w.Person)
-		out.Queue = append(out.Queue, WaitingSpeaker{PersonRow: agenda.PersonRowOf(p), Kind: w.Kind, Topic: w.Topic, SpeakingStats: spoken[w.Person], FormOfAddress: formOfAddress(s, p)})
+		out.Queue = append(out.Queue, WaitingSpeaker{
+			PersonRow:     agenda.PersonRowOf(p),
+			Kind:          w.Kind,
+			Topic:         w.Topic,
+			SpeakingStats: spoken[w.Person],
+			FormOfAddress: formOfAddress(s, p),
+		})
 	}
 	return out
 }
@@ -161,7 +167,10 @@ func (svc *Service) SpeakerCandidates(meetingID string) []device.PersonRow {
 	f := c.State.Contents[c.State.Current].Floor
 	var out []device.PersonRow
 	for _, p := range c.Participants() {
-		if !p.HasRole(meeting.Projector) && s.MaySeeItem(p.Person, s.Current) && f.QueuePosition(p.Person) == 0 && f.Speech.Person != p.Person {
+		if !p.HasRole(meeting.Projector) &&
+			s.MaySeeItem(p.Person, s.Current) &&
+			f.QueuePosition(p.Person) == 0 &&
+			f.Speech.Person != p.Person {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}
@@ -216,7 +225,9 @@ func (svc *Service) EndSpeech(meetingID string, person meeting.PersonID) error {
 	if person == "" {
 		person = svc.device.SessionView().Me.ID
 	}
-	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: person} })
+	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
+		return meeting.EndSpeech{Item: i, Person: person}
+	})
 }
 
 // SetSpeechTimeLimit sets, on this device, the limit for later speeches. 0 means no limit.

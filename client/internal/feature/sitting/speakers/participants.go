@@ -108,8 +108,14 @@ func debate(c agenda.MeetingContext, item meeting.ItemID) (out Debate) {
 		if q.Stands() {
 			asker, _ := c.State.Person(q.Asker)
 			to, _ := c.State.Person(q.To)
-			out.Questions = append(out.Questions, QuestionRow{ID: q.ID, Text: q.Text, State: q.State, BeingAnswered: f.IsBeingAnswered(q),
-				Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to)})
+			out.Questions = append(out.Questions, QuestionRow{
+				ID:            q.ID,
+				Text:          q.Text,
+				State:         q.State,
+				BeingAnswered: f.IsBeingAnswered(q),
+				Asker:         agenda.PersonRowOf(asker),
+				Addressee:     agenda.PersonRowOf(to),
+			})
 		}
 	}
 	return out

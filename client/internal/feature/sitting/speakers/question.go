@@ -56,9 +56,13 @@ func (svc *Service) Questions(meetingID string) QuestionsView {
 	defer svc.mu.Unlock()
 	for _, q := range svc.refusedByMeeting[meetingID] {
 		if c.State.MaySeeItem(c.Me, q.Item) {
-			out.Refused = append(out.Refused, QuestionRow{ID: q.Question, Text: q.Text,
-				Asker: device.PersonRow{ID: q.Person, Name: c.PersonName(cmp.Or(q.Person, c.Me))}, Addressee: device.PersonRow{ID: q.To, Name: c.PersonName(q.To)},
-				CanSendAgain: out.CanAsk && (q.Item == out.Item || !c.State.Items[q.Item].Restricted)})
+			out.Refused = append(out.Refused, QuestionRow{
+				ID:           q.Question,
+				Text:         q.Text,
+				Asker:        device.PersonRow{ID: q.Person, Name: c.PersonName(cmp.Or(q.Person, c.Me))},
+				Addressee:    device.PersonRow{ID: q.To, Name: c.PersonName(q.To)},
+				CanSendAgain: out.CanAsk && (q.Item == out.Item || !c.State.Items[q.Item].Restricted),
+			})
 		}
 	}
 	return out
@@ -67,7 +71,9 @@ func (svc *Service) Questions(meetingID string) QuestionsView {
 // DiscardRefusedQuestion removes a question from QuestionsView.Refused.
 func (svc *Service) DiscardRefusedQuestion(meetingID string, id floor.QuestionID) {
 	svc.mu.Lock()
-	svc.saveRefused(meetingID, slices.DeleteFunc(svc.refusedByMeeting[meetingID], func(q meeting.AskQuestion) bool { return q.Question == id }))
+	svc.saveRefused(meetingID, slices.DeleteFunc(svc.refusedByMeeting[meetingID], func(q meeting.AskQuestion) bool {
+		return q.Question == id
+	}))
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
 }
@@ -79,7 +85,11 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		return QuestionsView{}
 	}
 	isChair := s.MayChair(c.Me)
-	out := QuestionsView{Item: s.Current, Enabled: s.AcceptsQuestions(), CanTurnQuestionsOnOrOff: isChair || s.People[c.Me].HasRole(meeting.Secretary)}
+	out := QuestionsView{
+		Item:                    s.Current,
+		Enabled:                 s.AcceptsQuestions(),
+		CanTurnQuestionsOnOrOff: isChair || s.People[c.Me].HasRole(meeting.Secretary),
+	}
 	if s.Items[s.Current].Restricted {
 		out.RestrictedItem = s.Current
 	}
@@ -95,11 +105,20 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		}
 		asker, _ := s.Person(q.Asker)
 		to, _ := s.Person(q.To)
-		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to), Text: q.Text, State: q.State, FormOfAddress: formOfAddress(s, to),
-			OtherItem: otherItem, AskedByUser: q.Asker == c.Me, BeingAnswered: content.Floor.IsBeingAnswered(q.Question),
+		out.Rows = append(out.Rows, QuestionRow{
+			ID:             q.ID,
+			Asker:          agenda.PersonRowOf(asker),
+			Addressee:      agenda.PersonRowOf(to),
+			Text:           q.Text,
+			State:          q.State,
+			FormOfAddress:  formOfAddress(s, to),
+			OtherItem:      otherItem,
+			AskedByUser:    q.Asker == c.Me,
+			BeingAnswered:  content.Floor.IsBeingAnswered(q.Question),
 			IsUnsent:       agenda.HasUnsent(c, func(ask meeting.AskQuestion) bool { return ask.Question == q.ID }),
 			CanWithdraw:    c.WouldCommandChangeState(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
-			CanStartAnswer: isChair && c.WouldAcceptCommand(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
+			CanStartAnswer: isChair && c.WouldAcceptCommand(meeting.CallQuestion{Item: s.Current, Question: q.ID}),
+		})
 	}
 	return out
 }
@@ -111,7 +130,9 @@ func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	s := c.State
 	var out []device.PersonRow
 	for _, p := range c.Participants() {
-		if !p.HasRole(meeting.Projector) && (p.Person != c.Me || p.HasRole(meeting.Secretary)) && s.MaySeeItem(p.Person, s.ItemForQuestion(c.Me, p.Person)) {
+		if !p.HasRole(meeting.Projector) &&
+			(p.Person != c.Me || p.HasRole(meeting.Secretary)) &&
+			s.MaySeeItem(p.Person, s.ItemForQuestion(c.Me, p.Person)) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}
@@ -123,8 +144,14 @@ func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 func (svc *Service) AskQuestion(meetingID string, asker, addressee meeting.PersonID, text string) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(meeting.ItemID) meeting.Command {
 		c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-		return meeting.AskQuestion{Item: c.State.ItemForQuestion(cmp.Or(asker, c.Me), addressee), Question: floor.QuestionID(uuid.NewString()),
-			Person: asker, To: addressee, Text: text, Sitting: len(c.State.Sittings)}
+		return meeting.AskQuestion{
+			Item:     c.State.ItemForQuestion(cmp.Or(asker, c.Me), addressee),
+			Question: floor.QuestionID(uuid.NewString()),
+			Person:   asker,
+			To:       addressee,
+			Text:     text,
+			Sitting:  len(c.State.Sittings),
+		}
 	})
 }
 

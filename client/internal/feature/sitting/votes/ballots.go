@@ -146,7 +146,14 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 	}
 	seed := make([]byte, ballot.SeedSize)
 	_, _ = rand.Read(seed) // documented never to fail
-	r := ballotRecord{VoteRef: ref, IsSecret: true, PublicKey: vote.Key, Seed: seed, Ballot: poll.Ballot{Marks: b.Marks}, Stage: ballotStageChosen}
+	r := ballotRecord{
+		VoteRef:   ref,
+		IsSecret:  true,
+		PublicKey: vote.Key,
+		Seed:      seed,
+		Ballot:    poll.Ballot{Marks: b.Marks},
+		Stage:     ballotStageChosen,
+	}
 	if !svc.createSecretBallot(login, r) {
 		return device.NewError("conflict")
 	}
@@ -284,7 +291,10 @@ func (svc *Service) fetchCredential(login *userVotingState, r ballotRecord) ([]b
 	if err != nil {
 		return nil, err
 	}
-	answer, err := device.Fetch(login.Login, protocol.IssueBallotCredential.With(protocol.CredentialRequest{Blinded: req.BlindedToken()}, r.Args()...))
+	answer, err := device.Fetch(
+		login.Login,
+		protocol.IssueBallotCredential.With(protocol.CredentialRequest{Blinded: req.BlindedToken()}, r.Args()...),
+	)
 	if err != nil {
 		return nil, err
 	}
@@ -304,7 +314,12 @@ func (svc *Service) castSecretBallot(login *userVotingState, r ballotRecord) err
 		return login.Context.Err()
 	}
 	token := req.Token()
-	_, err = login.Session.Server().CastSecretBallot(login.Context, protocol.SecretBallot{Vote: r.Name(), Token: hex.EncodeToString(token[:]), Signature: r.Signature, Marks: r.Ballot.Marks})
+	_, err = login.Session.Server().CastSecretBallot(login.Context, protocol.SecretBallot{
+		Vote:      r.Name(),
+		Token:     hex.EncodeToString(token[:]),
+		Signature: r.Signature,
+		Marks:     r.Ballot.Marks,
+	})
 	return err
 }
 
@@ -406,7 +421,11 @@ func (r ballotRecord) verifyPublishedList(list protocol.BallotList, v meeting.Vo
 		return BallotListInvalid
 	}
 	again, err := ballot.Recount(list)
-	if err != nil || list.Vote != r.Name() || list.Digest != v.Digest || base64.StdEncoding.EncodeToString(list.Key) != v.Key || !again.Equal(v.Result) {
+	if err != nil ||
+		list.Vote != r.Name() ||
+		list.Digest != v.Digest ||
+		base64.StdEncoding.EncodeToString(list.Key) != v.Key ||
+		!again.Equal(v.Result) {
 		return BallotListInvalid
 	}
 	if !ballot.ListContainsBallot(list, req.Token(), r.Ballot.Marks) {

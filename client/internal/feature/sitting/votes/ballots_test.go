@@ -32,14 +32,26 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	at := agenda.VoteRef{Meeting: "m", Item: "i", Vote: "v"}
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	members := []poll.PersonID{"a", "b"}
-	list := protocol.BallotList{Format: protocol.BallotFormat, Vote: at.Name(), Question: "Nhân sự?", Taken: 2, Key: key,
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
-		Roll: poll.VoterRoll{Members: members, Voters: members, Chairman: "a"}}
+	list := protocol.BallotList{
+		Format:   protocol.BallotFormat,
+		Vote:     at.Name(),
+		Question: "Nhân sự?",
+		Taken:    2,
+		Key:      key,
+		Poll:     poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
+		Roll:     poll.VoterRoll{Members: members, Voters: members, Chairman: "a"},
+	}
 	var mine ballotRecord
 	var listed []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
 	for i := range members {
-		mine = ballotRecord{VoteRef: at, IsSecret: true, PublicKey: base64.StdEncoding.EncodeToString(key), Seed: bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize), Ballot: poll.Ballot{Marks: []int{1}}}
+		mine = ballotRecord{
+			VoteRef:   at,
+			IsSecret:  true,
+			PublicKey: base64.StdEncoding.EncodeToString(key),
+			Seed:      bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize),
+			Ballot:    poll.Ballot{Marks: []int{1}},
+		}
 		req, err := mine.blindingRequest()
 		if err != nil {
 			t.Fatal(err)
@@ -56,7 +68,11 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	poll.SortBallotsByToken(listed)
 	votes := poll.Votes{BallotsIssued: 2}
 	for _, b := range listed {
-		list.Ballots = append(list.Ballots, protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: signatures[b.Token], Marks: b.Marks})
+		list.Ballots = append(list.Ballots, protocol.SecretBallot{
+			Token:     hex.EncodeToString(b.Token[:]),
+			Signature: signatures[b.Token],
+			Marks:     b.Marks,
+		})
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 	}
 	list.Digest = poll.BallotListDigest(list.Vote, listed)

@@ -52,8 +52,16 @@ func (s VoteSettings) ForMode(mode, oldMode poll.Mode) VoteSettings {
 
 // settingsOf extracts the settings from a vote plan.
 func settingsOf(p meeting.VotePlan) VoteSettings {
-	return VoteSettings{AnswerSetName: answerSetOf(p.Poll), Electors: p.Electors, NamedVoters: slices.Clone(p.Named), AllowChanges: p.Poll.AllowChanges,
-		AllowRemarks: p.Poll.AllowRemarks, AllowLateVoters: p.AllowLate, AutoClose: p.AutoClose, WaitForDisconnected: p.WaitForOffline}
+	return VoteSettings{
+		AnswerSetName:       answerSetOf(p.Poll),
+		Electors:            p.Electors,
+		NamedVoters:         slices.Clone(p.Named),
+		AllowChanges:        p.Poll.AllowChanges,
+		AllowRemarks:        p.Poll.AllowRemarks,
+		AllowLateVoters:     p.AllowLate,
+		AutoClose:           p.AutoClose,
+		WaitForDisconnected: p.WaitForOffline,
+	}
 }
 
 // answerSetOf returns the answer set that matches a poll's options, or "".
@@ -62,7 +70,9 @@ func answerSetOf(p poll.Poll) string {
 		return ""
 	}
 	for _, set := range AnswerSetNames() {
-		if slices.EqualFunc(p.Options, poll.StandardAnswers(set, false), func(a, b poll.Option) bool { return a.Key == b.Key && a.Label == "" && a.Side == b.Side }) {
+		if slices.EqualFunc(p.Options, poll.StandardAnswers(set, false), func(a, b poll.Option) bool {
+			return a.Key == b.Key && a.Label == "" && a.Side == b.Side
+		}) {
 			return set
 		}
 	}
@@ -117,7 +127,13 @@ func (svc *Service) EligibleVoters(meetingID string, item meeting.ItemID) Eligib
 func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters) {
 	for _, who := range c.attendees(item, false) {
 		p := c.State.People[who]
-		out.People = append(out.People, EligibleVoter{ID: who, Name: c.PersonName(who), Position: c.jobTitleOf(who), IsMember: p.Member, IsGuest: p.IsGuest()})
+		out.People = append(out.People, EligibleVoter{
+			ID:       who,
+			Name:     c.PersonName(who),
+			Position: c.jobTitleOf(who),
+			IsMember: p.Member,
+			IsGuest:  p.IsGuest(),
+		})
 	}
 	out.StandIns = c.standIns(item)
 	return out

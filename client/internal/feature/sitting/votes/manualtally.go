@@ -55,10 +55,21 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	status := svc.fetchedStatus(ref)
 	roll := mc.State.RollForManualTally(ref.Item, v)
 	p := v.Plan.Poll
-	form = ManualTallyView{VoteRef: ref, PlanDigest: v.Plan.Digest(), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
-		Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
-		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
-		Poll: p, Roll: roll, BodyDoubt: mc.bodyDoubt(v.Plan)}
+	form = ManualTallyView{
+		VoteRef:            ref,
+		PlanDigest:         v.Plan.Digest(),
+		Question:           v.Plan.Question,
+		Method:             p.Method,
+		Mode:               p.Mode,
+		Choices:            mc.buildChoices(p.Options),
+		Grades:             mc.buildChoices(p.Grades),
+		PresentCount:       roll.CountVotersPresent(),
+		MaxSelectedOptions: max(1, p.MaxChoices),
+		IsCorrection:       v.State == meeting.Announced,
+		Poll:               p,
+		Roll:               roll,
+		BodyDoubt:          mc.bodyDoubt(v.Plan),
+	}
 	for _, who := range roll.Voters {
 		if !form.IsCorrection && !mc.State.IsPresent(who) && !slices.Contains(roll.Absent, who) {
 			form.LeftCount++
@@ -83,7 +94,12 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 // tallyFromResult converts a vote result back to a manual tally. If the Chairman's vote was recorded to break a tie,
 // the tally includes that vote, and the user need not enter it again.
 func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
-	f := poll.ManualTally{Cast: r.Cast + r.InvalidBallots, Issued: r.IssuedBallots, Invalid: r.InvalidBallots, Chairman: -1}
+	f := poll.ManualTally{
+		Cast:     r.Cast + r.InvalidBallots,
+		Issued:   r.IssuedBallots,
+		Invalid:  r.InvalidBallots,
+		Chairman: -1,
+	}
 	if p.Method == poll.Grade || p.MaxChoices > 1 { // otherwise it follows from the counts
 		f.Blank = r.BlankBallots
 	}
@@ -100,7 +116,11 @@ func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
 
 // chairmanOption returns the option that the Chairman voted for, or -1 if the result does not show it.
 func chairmanOption(p poll.Poll, r poll.Result) int {
-	side, recorded := map[poll.VerdictReason]poll.Side{poll.ChairmanVotedFor: poll.For, poll.ChairmanVotedAgainst: poll.Against, poll.TiedChairmanNeutral: poll.Neutral}[r.Reason]
+	side, recorded := map[poll.VerdictReason]poll.Side{
+		poll.ChairmanVotedFor:     poll.For,
+		poll.ChairmanVotedAgainst: poll.Against,
+		poll.TiedChairmanNeutral:  poll.Neutral,
+	}[r.Reason]
 	if !recorded {
 		return -1
 	}
@@ -124,7 +144,12 @@ func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) boo
 // canCorrectTally reports whether the user may correct the count. A correction needs the announced result, which is not
 // available until the server has confirmed the announcement.
 func (c meetingContext) canCorrectTally(item meeting.ItemID, v meeting.Voting) bool {
-	unchanged := meeting.CorrectManualTally{Item: item, Vote: v.ID, Tally: *tallyFromResult(v.Plan.Poll, v.Result), Reason: "-"}
+	unchanged := meeting.CorrectManualTally{
+		Item:   item,
+		Vote:   v.ID,
+		Tally:  *tallyFromResult(v.Plan.Poll, v.Result),
+		Reason: "-",
+	}
 	return len(v.Result.Options) > 0 && c.WouldAcceptCommand(unchanged)
 }
 

@@ -56,10 +56,20 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 	m := content.MatterOf(v)
 	doc, _ := content.Document(v.Plan.About.Document)
 	isAnnounced := v.State == meeting.Announced
-	out.VoteInMatter = VoteInMatter{Kind: v.Plan.Kind, EarlierRounds: v.EarlierRounds, Elected: m.ElectedAfter(v.ID),
-		TextTitle: doc.Title, TextVersion: cmp.Or(v.TextVersion, doc.LatestVersion().Number), IsReplaced: isAnnounced && !m.Counts(v.ID),
-		IsManual: v.IsManual(), Recounts: v.Recounts, PlanDigest: v.Plan.Digest(), HeadTeller: v.HeadTeller,
-		CanAnnul: isAnnounced && c.State.MayChair(c.Me) && c.State.Phase != meeting.Closed, AdoptsWithoutDraft: v.Plan.AdoptsWithoutDraft()}
+	out.VoteInMatter = VoteInMatter{
+		Kind:               v.Plan.Kind,
+		EarlierRounds:      v.EarlierRounds,
+		Elected:            m.ElectedAfter(v.ID),
+		TextTitle:          doc.Title,
+		TextVersion:        cmp.Or(v.TextVersion, doc.LatestVersion().Number),
+		IsReplaced:         isAnnounced && !m.Counts(v.ID),
+		IsManual:           v.IsManual(),
+		Recounts:           v.Recounts,
+		PlanDigest:         v.Plan.Digest(),
+		HeadTeller:         v.HeadTeller,
+		CanAnnul:           isAnnounced && c.State.MayChair(c.Me) && c.State.Phase != meeting.Closed,
+		AdoptsWithoutDraft: v.Plan.AdoptsWithoutDraft(),
+	}
 	out.CanAppointTellers = (v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || out.IsManual) &&
 		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
 	out.AwaitsAmendedText = isAnnounced && c.awaitsAmendedText(item, v.Plan)
@@ -86,9 +96,13 @@ func (c meetingContext) needsItemRestart(item meeting.ItemID, v meeting.Voting) 
 }
 
 func (c meetingContext) awaitsAmendedText(item meeting.ItemID, plan meeting.VotePlan) bool {
-	return plan.Kind == meeting.Amendment && item == c.State.Current && slices.ContainsFunc(c.State.Contents[item].Votes, func(v meeting.Voting) bool {
-		return v.State == meeting.Prepared && v.Plan.About.Document == plan.About.Document && c.openingObstacle(item, v) == meeting.NeedsAmendedText
-	})
+	return plan.Kind == meeting.Amendment &&
+		item == c.State.Current &&
+		slices.ContainsFunc(c.State.Contents[item].Votes, func(v meeting.Voting) bool {
+			return v.State == meeting.Prepared &&
+				v.Plan.About.Document == plan.About.Document &&
+				c.openingObstacle(item, v) == meeting.NeedsAmendedText
+		})
 }
 
 // openingObstacle returns why the chair cannot open a vote, or "". It omits the general refusals, such as the one for an item

@@ -21,7 +21,9 @@ func TestPassedAmendmentAwaitsItsText(t *testing.T) {
 	amendment := adoption
 	amendment.Kind = meeting.Amendment
 	amendment.Question = "Sửa Điều 1"
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Order: 2, Member: true, Chairman: true}})
+	m.MustExecute("van", meeting.SetParticipant{
+		Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Order: 2, Member: true, Chairman: true},
+	})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("ngan", meeting.RecordPresence{As: attendance.Present})
 	for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "1", To: meeting.Running},
@@ -34,7 +36,14 @@ func TestPassedAmendmentAwaitsItsText(t *testing.T) {
 	if !awaits() {
 		t.Error("the secretary is not asked for the amended text")
 	}
-	m.MustExecute("van", meeting.ReplaceDocument{Item: "1", Document: "doc", Hash: strings.Repeat("a", 64), Name: "b.pdf", Pages: 2, Bytes: 1})
+	m.MustExecute("van", meeting.ReplaceDocument{
+		Item:     "1",
+		Document: "doc",
+		Hash:     strings.Repeat("a", 64),
+		Name:     "b.pdf",
+		Pages:    2,
+		Bytes:    1,
+	})
 	if awaits() {
 		t.Error("the request stays after the draft was replaced")
 	}

@@ -162,11 +162,18 @@ func (svc *Service) ItemVotes(meetingID string, item meeting.ItemID) VoteListVie
 
 func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bool) VoteListView {
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	out := VoteListView{Status: agenda.SyncStatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
+	out := VoteListView{
+		Status:      agenda.SyncStatusOf(mc.View),
+		CurrentItem: mc.State.Current,
+		Now:         mc.Now,
+		DaysOff:     mc.View.Roster.DaysOff,
+	}
 	out.Sitting = len(mc.State.Sittings)
 	out.BodyDoubt = mc.BodyDoubt()
 	out.IsCouncil = mc.View.Roster.Org.Bodies[mc.State.Body].IsCouncil
-	out.CanPrepareVote = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
+	out.CanPrepareVote = mc.State.Exists() &&
+		mc.State.Phase != meeting.Closed &&
+		(mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
 	for _, item := range mc.State.Agenda {
 		if !mc.State.MaySeeItem(mc.Me, item) {
 			continue
@@ -227,9 +234,28 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	p := v.Plan.Poll
 	ref := c.VoteRef(item, v)
 	roll := c.voterRollOf(item, v)
-	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, TemplateName: v.Plan.Template, Method: p.Method, Mode: p.Mode,
-		State: v.State, CloseCause: v.Cause, Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
-		VoterCount: len(roll.Voters), Reason: v.Reason, BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
+	out := VoteRow{
+		VoteRef:          ref,
+		ItemNumber:       c.State.ItemNumber(item),
+		ItemTitle:        c.State.ItemDetails(item).Title,
+		Question:         v.Plan.Question,
+		TemplateName:     v.Plan.Template,
+		Method:           p.Method,
+		Mode:             p.Mode,
+		State:            v.State,
+		CloseCause:       v.Cause,
+		Threshold:        c.InTerms(v.Plan.DescribeRequiredVotes(roll)),
+		Choices:          c.buildChoices(p.Options),
+		TimeLimitSeconds: v.Plan.Seconds,
+		VotedCount:       v.Voted.Len(),
+		VoterCount:       len(roll.Voters),
+		Reason:           v.Reason,
+		BallotsReceived:  status.view.BallotsReceived,
+		UserManagesVote:  c.userManagesVote(v),
+		CorrectionCount:  len(v.Corrections),
+		IsWrittenOpinion: v.Plan.InAdvance,
+		Deadline:         voteDeadline(v),
+	}
 	out.Order = v.Order
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	out.Seats = v.Plan.DescribeSeats()
@@ -290,7 +316,8 @@ func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 	if !v.Plan.InAdvance || end.IsZero() || v.State == meeting.Announced || v.State.IsVoid() {
 		return false
 	}
-	return !off.HasHolidaySchedule(end) || v.State == meeting.AcceptingBallots && !off.HasHolidaySchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
+	return !off.HasHolidaySchedule(end) ||
+		v.State == meeting.AcceptingBallots && !off.HasHolidaySchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
 }
 
 func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting, out *VoteRow) {
@@ -360,7 +387,12 @@ func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agend
 	}
 	name := fmt.Sprintf("%s %s %d", ref.Name(), mode, before)
 	repeat.Vote = meeting.VoteID(uuid.NewSHA1(uuid.NameSpaceOID, []byte(name)).String())
-	return repeat, svc.device.Submit(ref.Meeting, meeting.RepeatVote{Item: ref.Item, Vote: ref.Vote, NewID: repeat.Vote, Openly: nonSecret})
+	return repeat, svc.device.Submit(ref.Meeting, meeting.RepeatVote{
+		Item:   ref.Item,
+		Vote:   ref.Vote,
+		NewID:  repeat.Vote,
+		Openly: nonSecret,
+	})
 }
 
 // BuildVoteOnProjector returns the vote of an item that the projector shows, or nil.
@@ -408,9 +440,19 @@ func wasShownAfter(v, other meeting.Voting) bool {
 func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voting) *VoteOnProjector {
 	v = v.WithCurrentRule(c.View.Roster, c.State.Body)
 	roll := c.voterRollOf(item, v)
-	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
-		Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(roll)), VotedCount: c.Voted(item, v).Len(), VoterCount: len(roll.Voters), AbsentCount: len(roll.Voters) - roll.CountVotersPresent(),
-		EarlierRounds: v.EarlierRounds, IsManual: v.IsManual()}
+	out := &VoteOnProjector{
+		VoteRef:       c.VoteRef(item, v),
+		Question:      v.Plan.Question,
+		Mode:          v.Plan.Poll.Mode,
+		State:         v.State,
+		Choices:       c.buildChoices(v.Plan.Poll.Options),
+		Threshold:     c.InTerms(v.Plan.DescribeRequiredVotes(roll)),
+		VotedCount:    c.Voted(item, v).Len(),
+		VoterCount:    len(roll.Voters),
+		AbsentCount:   len(roll.Voters) - roll.CountVotersPresent(),
+		EarlierRounds: v.EarlierRounds,
+		IsManual:      v.IsManual(),
+	}
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)

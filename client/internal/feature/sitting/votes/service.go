@@ -44,13 +44,23 @@ func New(d device.Host, agendaService *agenda.Service, castDelay func() time.Dur
 		castDelay = randomDelay
 	}
 	svc := &Service{device: d, agenda: agendaService, secretBallotDelay: castDelay}
-	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, Reconcile: svc.wakeSenderAndFetchResults, OnCommandRefused: svc.onCommandRefused,
-		UnsentRecords: pendingBallotRecordNames, UnsentRecordPrefix: ballotRecordPrefix})
+	d.AddHooks(device.FeatureHooks{
+		OnLoginStart:       svc.onLoginStart,
+		Reconcile:          svc.wakeSenderAndFetchResults,
+		OnCommandRefused:   svc.onCommandRefused,
+		UnsentRecords:      pendingBallotRecordNames,
+		UnsentRecordPrefix: ballotRecordPrefix,
+	})
 	return svc
 }
 
 func (svc *Service) onLoginStart(login *device.Login) {
-	p := &userVotingState{Login: login, ballots: loadBallots(login.UserCache), senderWakeup: make(chan struct{}, 1), fetchedStatusByVote: map[agenda.VoteRef]fetchedVoteStatus{}}
+	p := &userVotingState{
+		Login:               login,
+		ballots:             loadBallots(login.UserCache),
+		senderWakeup:        make(chan struct{}, 1),
+		fetchedStatusByVote: map[agenda.VoteRef]fetchedVoteStatus{},
+	}
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.state = p

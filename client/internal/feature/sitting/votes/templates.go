@@ -20,8 +20,17 @@ type Template string
 
 // Templates lists the available templates in display order.
 func Templates() []Template {
-	return []Template{meeting.TemplateResolution, meeting.TemplateMajorityOfPresent, meeting.TemplateTwoThirds, meeting.TemplatePersonnel,
-		meeting.TemplateVoteOfConfidence, meeting.TemplateElection, meeting.TemplateChoiceAmongProposals, meeting.TemplateStrawPoll, meeting.TemplateWrittenOpinions}
+	return []Template{
+		meeting.TemplateResolution,
+		meeting.TemplateMajorityOfPresent,
+		meeting.TemplateTwoThirds,
+		meeting.TemplatePersonnel,
+		meeting.TemplateVoteOfConfidence,
+		meeting.TemplateElection,
+		meeting.TemplateChoiceAmongProposals,
+		meeting.TemplateStrawPoll,
+		meeting.TemplateWrittenOpinions,
+	}
 }
 
 // IsAboutPeople reports whether the options on this template's ballot are people, such as the candidates in an
@@ -116,8 +125,18 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 	if about.Place.Version > 0 && about.Place.Version < d.LatestVersion().Number {
 		about.Place.Page = 0 // the page has no match in the latest version
 	}
-	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, TimeLimitSeconds: v.Plan.Seconds, Deadline: v.Plan.Until,
-		Kind: v.Plan.Kind, IsManual: v.Plan.Manual, Document: about.Place.Document, Page: about.Place.Page}
+	f = VoteForm{
+		Question:         v.Plan.Question,
+		Template:         Template(v.Plan.Template),
+		Mode:             p.Mode,
+		Seats:            p.MaxChoices,
+		TimeLimitSeconds: v.Plan.Seconds,
+		Deadline:         v.Plan.Until,
+		Kind:             v.Plan.Kind,
+		IsManual:         v.Plan.Manual,
+		Document:         about.Place.Document,
+		Page:             about.Place.Page,
+	}
 	if f.Template.NeedsOptions() {
 		for _, o := range p.Options {
 			f.Options = append(f.Options, o.Label)
@@ -208,7 +227,12 @@ func (t Template) RuleCitation() poll.Phrase {
 
 // withRule applies the committee's voting rule with the given ID to a vote plan. If that rule was deleted from the
 // room, it uses savedRule instead. ok is false if neither the room's rules nor savedRule has the ID.
-func withRule(p meeting.VotePlan, id roster.RuleID, rules map[roster.RuleID]roster.Rule, savedRule poll.Rule) (out meeting.VotePlan, ok bool) {
+func withRule(
+	p meeting.VotePlan,
+	id roster.RuleID,
+	rules map[roster.RuleID]roster.Rule,
+	savedRule poll.Rule,
+) (out meeting.VotePlan, ok bool) {
 	rule, known := rules[id]
 	own := poll.RuleFromRoster(rule)
 	if !known {

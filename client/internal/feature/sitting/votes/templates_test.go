@@ -18,8 +18,17 @@ func TestWrittenOpinionsAreNeverSecret(t *testing.T) {
 }
 
 func committeeRule() roster.Rule {
-	return roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers,
-		Need: roster.Fraction{Num: 2, Den: 3}, Tie: roster.TieFails, StandIns: true}
+	return roster.Rule{
+		ID:       "r-1",
+		Version:  1,
+		Name:     "Quy chế làm việc",
+		Source:   "Quyết định số 12/QĐ-UBND",
+		Date:     "2026-09-05",
+		Base:     roster.VoteBaseAllMembers,
+		Need:     roster.Fraction{Num: 2, Den: 3},
+		Tie:      roster.TieFails,
+		StandIns: true,
+	}
 }
 
 func TestVoteKeepsCopyOfItsRule(t *testing.T) {
@@ -27,8 +36,17 @@ func TestVoteKeepsCopyOfItsRule(t *testing.T) {
 	plan, _ := f.buildPlan()
 	rules := map[roster.RuleID]roster.Rule{"r-1": committeeRule()}
 	got, ok := withRule(plan, "r-1", rules, poll.Rule{})
-	want := poll.Rule{Set: "r-1", Version: 1, Source: "Quy chế làm việc (Quyết định số 12/QĐ-UBND)", Date: "2026-09-05", Confirmed: true, Base: poll.OfMembers,
-		Need: poll.RequiredFraction{Num: 2, Den: 3}, Tie: poll.TieFails, StandIns: true}
+	want := poll.Rule{
+		Set:       "r-1",
+		Version:   1,
+		Source:    "Quy chế làm việc (Quyết định số 12/QĐ-UBND)",
+		Date:      "2026-09-05",
+		Confirmed: true,
+		Base:      poll.OfMembers,
+		Need:      poll.RequiredFraction{Num: 2, Den: 3},
+		Tie:       poll.TieFails,
+		StandIns:  true,
+	}
 	if !ok || !got.Poll.Rule.Equal(want) {
 		t.Errorf("%t, %+v", ok, got.Poll.Rule)
 	}

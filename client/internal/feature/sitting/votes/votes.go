@@ -34,7 +34,11 @@ func (svc *Service) ActiveBallots() []BallotView {
 				}
 				b := mc.ballotView(item, vote, rec)
 				svc.fillPageBeingVotedOn(&b, vote)
-				if isAwaited || b.MayVote || b.Obstacle != "" || b.BallotState == BallotWaitingForConnection || b.BallotState == BallotSending {
+				if isAwaited ||
+					b.MayVote ||
+					b.Obstacle != "" ||
+					b.BallotState == BallotWaitingForConnection ||
+					b.BallotState == BallotSending {
 					b.UserInOtherSitting = svc.agenda.IsInOtherSitting(id)
 					out = append(out, b)
 				}
@@ -46,7 +50,8 @@ func (svc *Service) ActiveBallots() []BallotView {
 
 // awaitsManualResult is false for those who run the sitting, because their console shows the result.
 func (c meetingContext) awaitsManualResult(v meeting.Voting) bool {
-	isUnderWay := v.State == meeting.Tallied && v.Cause == meeting.ClosedByManualTally || v.State == meeting.QuestionDisplayed && v.Plan.Manual
+	isUnderWay := v.State == meeting.Tallied && v.Cause == meeting.ClosedByManualTally ||
+		v.State == meeting.QuestionDisplayed && v.Plan.Manual
 	return isUnderWay && c.State.People[c.Me].Member && !c.State.MayChair(c.Me)
 }
 
@@ -98,10 +103,29 @@ func (c meetingContext) closingTime(v meeting.Voting) (timed bool, at time.Time)
 
 func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
 	p := v.Plan.Poll
-	out := BallotView{UserRunsSitting: c.State.MayChair(c.Me),
-		VoteRef: c.VoteRef(item, v), Status: agenda.SyncStatusOf(c.View), MeetingTitle: c.State.Title, Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
-		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: c.InTerms(v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v))), State: v.State,
-		VotedCount: c.Voted(item, v).Len(), VoterCount: len(v.Roll.Voters), ReminderCount: v.Reminded, CancelReason: v.Reason, BallotListCheck: rec.PublishedListCheck, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
+	out := BallotView{
+		UserRunsSitting:    c.State.MayChair(c.Me),
+		VoteRef:            c.VoteRef(item, v),
+		Status:             agenda.SyncStatusOf(c.View),
+		MeetingTitle:       c.State.Title,
+		Item:               c.BuildItemRow(item),
+		Question:           v.Plan.Question,
+		Method:             p.Method,
+		Mode:               p.Mode,
+		Choices:            c.buildChoices(p.Options),
+		Grades:             c.buildChoices(p.Grades),
+		MaxSelectedOptions: p.MaxChoices,
+		AllowsRemarks:      p.AllowRemarks,
+		Threshold:          c.InTerms(v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v))),
+		State:              v.State,
+		VotedCount:         c.Voted(item, v).Len(),
+		VoterCount:         len(v.Roll.Voters),
+		ReminderCount:      v.Reminded,
+		CancelReason:       v.Reason,
+		BallotListCheck:    rec.PublishedListCheck,
+		IsWrittenOpinion:   v.Plan.InAdvance,
+		Deadline:           v.Deadline,
+	}
 	out.EarlierRounds = v.EarlierRounds
 	out.IsManual = v.IsManual()
 	out.HasLaterVote = c.hasLaterVote(item, v)
@@ -143,7 +167,8 @@ func (c meetingContext) hasLaterVote(item meeting.ItemID, v meeting.Voting) bool
 func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, rec ballotRecord, out *BallotView) {
 	c.fillUserChoice(item, v, rec, out)
 	taken := v.Voted.Has(c.Me)
-	waiting := rec.IsSecret && (rec.Stage == ballotStageChosen || rec.Stage == ballotStageSigned) || !rec.IsSecret && c.HasPendingBallot(item, v.ID)
+	waiting := rec.IsSecret && (rec.Stage == ballotStageChosen || rec.Stage == ballotStageSigned) ||
+		!rec.IsSecret && c.HasPendingBallot(item, v.ID)
 	switch {
 	case waiting && c.View.ConnState == session.ConnLive:
 		out.BallotState = BallotSending
@@ -202,7 +227,12 @@ var currentRoll = memo.New("voter roll", func(in rollInput) poll.VoterRoll { ret
 func (c meetingContext) buildChoices(options []poll.Option) []Choice {
 	out := make([]Choice, len(options))
 	for i, o := range options {
-		out[i] = Choice{Label: o.LabelPhrase(), Side: o.Side, RequiresRemark: o.Remark, Position: c.jobTitleOf(o.Person)}
+		out[i] = Choice{
+			Label:          o.LabelPhrase(),
+			Side:           o.Side,
+			RequiresRemark: o.Remark,
+			Position:       c.jobTitleOf(o.Person),
+		}
 	}
 	return out
 }
@@ -219,9 +249,26 @@ var electionHeadlines = map[poll.Verdict]string{poll.Passed: "vote.head.elected_
 // buildVoteResult converts a tally result to its view model.
 func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest string) VoteResult {
 	p := v.Plan.Poll
-	out := VoteResult{Grades: c.buildChoices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: c.InTerms(v.VerdictSentence(r)), RuleCitation: r.Rule.SourcePhrase(),
-		MemberCount: r.Members, PresentCount: r.Present, VoterCount: r.Voters, BallotCount: r.Cast, NotVotedCount: r.NotVoted, AbsentCount: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
-		InvalidCount: r.InvalidBallots, IsManual: v.IsManual(), IsAmendment: v.Plan.Kind == meeting.Amendment, CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
+	out := VoteResult{
+		Grades:               c.buildChoices(p.Grades),
+		Verdict:              r.Verdict,
+		Reason:               r.Reason,
+		Headline:             r.VerdictHeadline(p),
+		Sentence:             c.InTerms(v.VerdictSentence(r)),
+		RuleCitation:         r.Rule.SourcePhrase(),
+		MemberCount:          r.Members,
+		PresentCount:         r.Present,
+		VoterCount:           r.Voters,
+		BallotCount:          r.Cast,
+		NotVotedCount:        r.NotVoted,
+		AbsentCount:          r.Absent,
+		BallotListDigest:     digest,
+		IsWrittenOpinion:     v.Plan.InAdvance,
+		InvalidCount:         r.InvalidBallots,
+		IsManual:             v.IsManual(),
+		IsAmendment:          v.Plan.Kind == meeting.Amendment,
+		CanRepeatAsNonSecret: r.Reason == poll.TiedSecret,
+	}
 	out.BlankCount = r.BlankBallots
 	if key, ok := electionHeadlines[r.Verdict]; ok && v.Plan.Kind == meeting.Election {
 		out.Headline = poll.Phrase{Key: key}
@@ -261,20 +308,39 @@ var namedBallots = memo.New("named ballots", func(in ballotsInput) []VoterWithCh
 	out := make([]VoterWithChoice, 0, len(who))
 	for _, id := range (meetingContext{in.MeetingContext}).sortByPrecedence(who) {
 		b, _ := in.Choices.Get(id)
-		out = append(out, VoterWithChoice{ID: id, Name: in.PersonName(id), Choice: in.Poll.DescribeBallot(b), Remark: b.Remark})
+		out = append(out, VoterWithChoice{
+			ID:     id,
+			Name:   in.PersonName(id),
+			Choice: in.Poll.DescribeBallot(b),
+			Remark: b.Remark,
+		})
 	}
 	return out
 })
 
 // voterRows builds the rows for the given people, sorted by precedence.
-func (c meetingContext) voterRows(v meeting.Voting, sorted []meeting.PersonID, status protocol.VoteView, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
+func (c meetingContext) voterRows(
+	v meeting.Voting,
+	sorted []meeting.PersonID,
+	status protocol.VoteView,
+	connectionsKnown bool,
+	absent []meeting.PersonID,
+) []VoterRow {
 	out := make([]VoterRow, 0, len(sorted))
 	isConnected := setOf(status.Connected)
 	isLoading := setOf(status.Loading)
 	isAbsent := setOf(absent)
 	for _, id := range sorted {
-		out = append(out, VoterRow{ID: id, Name: c.PersonName(id), Position: c.jobTitleOf(id), Connected: isConnected[id], ConnectionKnown: connectionsKnown,
-			IsLoading: isLoading[id], Absent: isAbsent[id], Voted: v.Voted.Has(id)})
+		out = append(out, VoterRow{
+			ID:              id,
+			Name:            c.PersonName(id),
+			Position:        c.jobTitleOf(id),
+			Connected:       isConnected[id],
+			ConnectionKnown: connectionsKnown,
+			IsLoading:       isLoading[id],
+			Absent:          isAbsent[id],
+			Voted:           v.Voted.Has(id),
+		})
 	}
 	return out
 }

@@ -34,7 +34,12 @@ type View struct {
 // New creates a View that starts at the given position. It follows links within the guide itself, and calls onOpenLink
 // for links to other guides.
 func New(link guide.Link, onOpen func(guide.Link)) *View {
-	v := &View{guideFile: link.File, headingsByAnchor: map[string]fyne.CanvasObject{}, pendingAnchor: link.Anchor, onOpenLink: onOpen}
+	v := &View{
+		guideFile:        link.File,
+		headingsByAnchor: map[string]fyne.CanvasObject{},
+		pendingAnchor:    link.Anchor,
+		onOpenLink:       onOpen,
+	}
 	g := guide.Find(link.File)
 	objects := []fyne.CanvasObject{widget.NewText(g.Title, widget.StyleHeading)}
 	for _, b := range g.Blocks {
@@ -53,7 +58,11 @@ func (v *View) buildBlock(b guide.Block) fyne.CanvasObject {
 		for _, s := range b.Text {
 			title.WriteString(s.Text)
 		}
-		v.headingsByAnchor[b.HeadingAnchor] = widget.Column(theme.Gap, widget.Divider(), widget.NewText(title.String(), widget.StyleHeading))
+		v.headingsByAnchor[b.HeadingAnchor] = widget.Column(
+			theme.Gap,
+			widget.Divider(),
+			widget.NewText(title.String(), widget.StyleHeading),
+		)
 		return v.headingsByAnchor[b.HeadingAnchor]
 	case b.Picture != "":
 		return v.buildPicture(b)
@@ -135,7 +144,16 @@ func (v *View) HandleKey(e *fyne.KeyEvent) {
 	line := theme.Scaled(48)
 	page := 0.9 * v.Size().Height
 	all := v.scroll.Content.Size().Height
-	v.scrollBy(map[fyne.KeyName]float32{fyne.KeyUp: -line, fyne.KeyDown: line, fyne.KeyPageUp: -page, fyne.KeyPageDown: page, fyne.KeyHome: -all, fyne.KeyEnd: all}[e.Name])
+	v.scrollBy(
+		map[fyne.KeyName]float32{
+			fyne.KeyUp:       -line,
+			fyne.KeyDown:     line,
+			fyne.KeyPageUp:   -page,
+			fyne.KeyPageDown: page,
+			fyne.KeyHome:     -all,
+			fyne.KeyEnd:      all,
+		}[e.Name],
+	)
 }
 
 // Resize implements fyne.CanvasObject.

@@ -112,7 +112,13 @@ func TestKeyboardScrollsGuide(t *testing.T) {
 	for _, step := range []struct {
 		key  fyne.KeyName
 		want float32
-	}{{fyne.KeyDown, 48}, {fyne.KeyA, 48}, {fyne.KeyEnd, v.scroll.Content.Size().Height - phoneSize.Height}, {fyne.KeyHome, 0}, {fyne.KeyPageDown, 648}} {
+	}{
+		{fyne.KeyDown, 48},
+		{fyne.KeyA, 48},
+		{fyne.KeyEnd, v.scroll.Content.Size().Height - phoneSize.Height},
+		{fyne.KeyHome, 0},
+		{fyne.KeyPageDown, 648},
+	} {
 		v.HandleKey(&fyne.KeyEvent{Name: step.key})
 		if got := v.scroll.Offset.Y; max(got-step.want, step.want-got) > 0.5 {
 			t.Errorf("%s: offset %v, want %v", step.key, got, step.want)
@@ -128,14 +134,26 @@ func TestScreenshots(t *testing.T) {
 		size    fyne.Size
 	}{
 		{"delegate-phone", guide.Link{File: guide.DelegateGuideFile}, lightTheme, phoneSize},
-		{"steps-phone-200", guide.Link{File: guide.DelegateGuideFile, Anchor: "biểu-quyết"}, theme.Options{Mode: theme.Light, Scale: 2}, phoneSize},
+		{
+			"steps-phone-200",
+			guide.Link{File: guide.DelegateGuideFile, Anchor: "biểu-quyết"},
+			theme.Options{Mode: theme.Light, Scale: 2},
+			phoneSize,
+		},
 		{"table-phone-dark", guide.Link{File: "quan-tri.md", Anchor: "cài-đặt"}, theme.Options{Mode: theme.Dark}, phoneSize},
 		{"secretary-tablet", guide.Link{File: guide.DeskGuideFile}, lightTheme, tabletSize},
 	} {
-		uitest.AssertScreenshot(t, s.name, i18n.Vietnamese, s.options, s.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			_, c := showGuide(t, s.at, o, size, nil)
-			return c
-		})
+		uitest.AssertScreenshot(
+			t,
+			s.name,
+			i18n.Vietnamese,
+			s.options,
+			s.size,
+			func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+				_, c := showGuide(t, s.at, o, size, nil)
+				return c
+			},
+		)
 	}
 }
 

@@ -132,7 +132,12 @@ func (a *Area) ShowPINResetNotices() {
 		lines = append(lines, i18n.T("signin.reset_by", r.Name, datefmt.Time(at), i18n.FormatDate(at)))
 	}
 	help := strings.Join(append(lines, i18n.T("signin.reset_help")), "\n")
-	popup := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("signin.reset_title"), HelpText: help, YesLabel: i18n.T("signin.change_pin"), NoLabel: i18n.T("signin.reset_seen")}, func() {
+	popup := widget.NewConfirmDialog(widget.Confirmation{
+		Title:    i18n.T("signin.reset_title"),
+		HelpText: help,
+		YesLabel: i18n.T("signin.change_pin"),
+		NoLabel:  i18n.T("signin.reset_seen"),
+	}, func() {
 		if a.Shell.Stage() == device.StageSignedIn {
 			a.Shell.Push(newChangePINPage(a))
 		}

@@ -51,8 +51,12 @@ func (v *erasePage) Draw() fyne.CanvasObject {
 		objects = append(objects, v.search)
 	}
 	for _, f := range v.files.Value.Files {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, ShowChevron: true,
-			Subtitle: i18n.JoinWithDots(display.FormatDateTime(f.At), strings.Join(f.Meetings, "; "))}, func() { v.askForReason(f) }))
+		objects = append(objects, widget.NewCard(widget.CardData{
+			Badge:       widget.Badge{Icon: icons.FileText},
+			Title:       f.Name,
+			ShowChevron: true,
+			Subtitle:    i18n.JoinWithDots(display.FormatDateTime(f.At), strings.Join(f.Meetings, "; ")),
+		}, func() { v.askForReason(f) }))
 	}
 	if v.files.IsLoaded && len(v.files.Value.Files) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("erase.no_files"), widget.StyleBody))
@@ -64,8 +68,14 @@ func (v *erasePage) Draw() fyne.CanvasObject {
 	}
 	for _, e := range own {
 		action := v.actionOf(e)
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.Trash2}, Title: e.Name, Subtitle: display.FormatDateTime(e.RequestedAt),
-			Chips: []*widget.Chip{widget.NewChip(display.ErasureState(e))}, ChipsBelow: v.Shell.IsCompact(), ShowChevron: action != nil}
+		data := widget.CardData{
+			Badge:       widget.Badge{Icon: icons.Trash2},
+			Title:       e.Name,
+			Subtitle:    display.FormatDateTime(e.RequestedAt),
+			Chips:       []*widget.Chip{widget.NewChip(display.ErasureState(e))},
+			ChipsBelow:  v.Shell.IsCompact(),
+			ShowChevron: action != nil,
+		}
 		objects = append(objects, widget.NewCard(data, action))
 	}
 	return v.Shell.ListPage(widget.PageHeader{Title: v.Title()}, v.Agenda.Meetings().Status, v.scroll, objects...)
@@ -76,7 +86,12 @@ func (v *erasePage) actionOf(e protocol.Erasure) func() {
 	question := display.ConfirmNewUpload(e.Name)
 	request := protocol.AllowErasedUpload.At(e.Hash)
 	if e.State == protocol.ErasureWaiting {
-		question = widget.Confirmation{Title: e.Name, HelpText: i18n.T("erase.waiting_help"), YesLabel: i18n.T("erase.withdraw"), NoLabel: i18n.T("common.close")}
+		question = widget.Confirmation{
+			Title:    e.Name,
+			HelpText: i18n.T("erase.waiting_help"),
+			YesLabel: i18n.T("erase.withdraw"),
+			NoLabel:  i18n.T("common.close"),
+		}
 		request = protocol.WithdrawErasure.At(e.Hash)
 	} else if !e.MayAllowUpload {
 		return nil
@@ -91,8 +106,11 @@ func (v *erasePage) askForReason(f protocol.ErasableFile) {
 		label = "erase.send_request"
 		help = "erase.waiting_help"
 	}
-	v.Shell.ShowForm(shell.FormDialog{Title: f.Name, SubmitLabel: i18n.T(label),
-		Objects: []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody), reason}, Submit: func() bool {
+	v.Shell.ShowForm(shell.FormDialog{
+		Title:       f.Name,
+		SubmitLabel: i18n.T(label),
+		Objects:     []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody), reason},
+		Submit: func() bool {
 			typed := []rune(strings.TrimSpace(reason.Text()))
 			if len(typed) == 0 {
 				reason.SetError(i18n.T("desk.needed"))
@@ -101,7 +119,8 @@ func (v *erasePage) askForReason(f protocol.ErasableFile) {
 			request := protocol.EraseFileRequest{Reason: string(typed[:min(len(typed), protocol.ErasureReasonLength)]), Places: f.Places}
 			v.send(protocol.RequestErasure.With(request, f.Hash))
 			return true
-		}})
+		},
+	})
 }
 
 func (v *erasePage) send(request protocol.Request[protocol.Erasures]) {

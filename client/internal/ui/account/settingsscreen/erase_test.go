@@ -15,7 +15,14 @@ func fakeWithOwnFiles() *screentest.Fake {
 	f.ErasableFiles.Files = []protocol.ErasableFile{{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: at, Places: 1}}
 	f.Erasures.Erasures = []protocol.Erasure{
 		{Hash: "waits", Name: "Ảnh chụp.jpg", State: protocol.ErasureWaiting, RequestedBy: string(f.MeetingsView.Me.ID), RequestedAt: at},
-		{Hash: "done", Name: "Hồ sơ cán bộ.pdf", State: protocol.ErasureErased, RequestedBy: string(f.MeetingsView.Me.ID), RequestedAt: at, MayAllowUpload: true},
+		{
+			Hash:           "done",
+			Name:           "Hồ sơ cán bộ.pdf",
+			State:          protocol.ErasureErased,
+			RequestedBy:    string(f.MeetingsView.Me.ID),
+			RequestedAt:    at,
+			MayAllowUpload: true,
+		},
 	}
 	return f
 }
@@ -49,7 +56,12 @@ func TestOutsidersMenuHasOnlyWhatTheServerAllows(t *testing.T) {
 	f.MeetingsView.Me.IsOutsider = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	screensUnderTest(s).OpenAccountMenu()
-	for key, want := range map[string]bool{"signin.change_pin": true, "bindings.title": false, "export.all": false, "erase.own_title": false} {
+	for key, want := range map[string]bool{
+		"signin.change_pin": true,
+		"bindings.title":    false,
+		"export.all":        false,
+		"erase.own_title":   false,
+	} {
 		if s.DialogShowsText(i18n.T(key)) != want {
 			t.Errorf("%s is shown: %t", key, !want)
 		}

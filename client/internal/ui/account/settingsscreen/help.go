@@ -36,10 +36,16 @@ func (a *Area) OpenHelp() {
 
 // helpTranslationKeysByRole maps each role to the translation keys of its help text.
 var helpTranslationKeysByRole = map[string][]string{
-	"role.delegate":  {"help.delegate_follow", "help.delegate_apart", "help.delegate_search", "help.delegate_offline", "help.delegate_answer", "help.delegate_new", "help.delegate_comfort"},
+	"role.delegate": {
+		"help.delegate_follow", "help.delegate_apart", "help.delegate_search", "help.delegate_offline",
+		"help.delegate_answer", "help.delegate_new", "help.delegate_comfort",
+	},
 	"role.presenter": {"help.presenter_ask", "help.presenter_turn", "help.presenter_present"},
 	"role.chair":     {"help.chair_next", "help.chair_give", "help.chair_back"},
-	"role.secretary": {"help.secretary_drop", "help.secretary_publish", "help.secretary_answers", "help.secretary_stand_in", "help.secretary_lists", "help.secretary_pin", "help.secretary_pins"},
+	"role.secretary": {
+		"help.secretary_drop", "help.secretary_publish", "help.secretary_answers", "help.secretary_stand_in",
+		"help.secretary_lists", "help.secretary_pin", "help.secretary_pins",
+	},
 	"role.projector": {"help.projector_start", "help.projector_alone"},
 }
 
@@ -47,9 +53,20 @@ var helpTranslationKeysByRole = map[string][]string{
 // space after an arrow character. Fyne would draw the space in the arrow's font, and in the browser that font has no
 // space character.
 var keyboardShortcutHelpRows = [][2]string{
-	{"←/→", "help.key_turn"}, {"PgUp PgDn", "help.key_leaf"}, {"↑/↓", "help.key_move"}, {"Home End", "help.key_ends"},
-	{"+ - 0", "help.key_zoom"}, {"W", "help.key_fit"}, {"Ctrl+F /", "help.key_search"}, {"F3", "help.key_hit"},
-	{"Alt+←/→", "help.key_back"}, {"B", "help.key_bookmark"}, {"T", "help.key_text"}, {"G", "help.key_pages"}, {"Esc", "help.key_escape"}, {"F1 ?", "help.key_help"},
+	{"←/→", "help.key_turn"},
+	{"PgUp PgDn", "help.key_leaf"},
+	{"↑/↓", "help.key_move"},
+	{"Home End", "help.key_ends"},
+	{"+ - 0", "help.key_zoom"},
+	{"W", "help.key_fit"},
+	{"Ctrl+F /", "help.key_search"},
+	{"F3", "help.key_hit"},
+	{"Alt+←/→", "help.key_back"},
+	{"B", "help.key_bookmark"},
+	{"T", "help.key_text"},
+	{"G", "help.key_pages"},
+	{"Esc", "help.key_escape"},
+	{"F1 ?", "help.key_help"},
 }
 
 type helpModel struct {
@@ -67,7 +84,9 @@ func (v *helpPage) roles() []string {
 	}
 	m := v.Agenda.Meetings()
 	has := func(f meeting.Role) bool {
-		return slices.ContainsFunc(slices.Concat(m.Running, m.Upcoming, m.Past), func(r agenda.MeetingRow) bool { return slices.Contains(r.Roles, f) })
+		return slices.ContainsFunc(slices.Concat(m.Running, m.Upcoming, m.Past), func(r agenda.MeetingRow) bool {
+			return slices.Contains(r.Roles, f)
+		})
 	}
 	if has(meeting.Chair) {
 		out = append(out, "role.chair")
@@ -107,7 +126,10 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 		first = append(first, guide.DeskGuideFile)
 	}
 	for _, g := range guide.All(append(first, guide.DelegateGuideFile, guide.SignIn)...) {
-		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, ShowChevron: true}, func() { v.openGuide(guide.Link{File: g.File}) })
+		card := widget.NewCard(
+			widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, ShowChevron: true},
+			func() { v.openGuide(guide.Link{File: g.File}) },
+		)
 		card.OnFocus(func() { v.scroll.ScrollIntoView(card) })
 		out = append(out, card)
 	}
@@ -119,7 +141,12 @@ func (v *helpPage) roleSections() []fyne.CanvasObject {
 	for _, role := range v.roles() {
 		out = append(out, widget.WithPadding(0, 4, widget.NewText(i18n.T(role), widget.StyleHeading)))
 		for _, line := range helpTranslationKeysByRole[role] {
-			out = append(out, widget.Row(10, 1, widget.NewIcon(icons.Check, theme.AccentColor, 24), widget.NewText(i18n.T(line), widget.StyleBody)))
+			out = append(out, widget.Row(
+				10,
+				1,
+				widget.NewIcon(icons.Check, theme.AccentColor, 24),
+				widget.NewText(i18n.T(line), widget.StyleBody),
+			))
 		}
 	}
 	return out

@@ -41,7 +41,11 @@ func TestHelp(t *testing.T) {
 }
 
 func TestHelpListsTheGuideForTheRoleFirst(t *testing.T) {
-	for role, want := range map[meeting.Role]string{meeting.Chair: guide.ChairGuideFile, meeting.Secretary: guide.DeskGuideFile, "": guide.DelegateGuideFile} {
+	for role, want := range map[meeting.Role]string{
+		meeting.Chair:     guide.ChairGuideFile,
+		meeting.Secretary: guide.DeskGuideFile,
+		"":                guide.DelegateGuideFile,
+	} {
 		f := screentest.SignedInFake()
 		f.MeetingsView = agenda.MeetingsView{Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Roles: []meeting.Role{role}}}}
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
@@ -53,7 +57,12 @@ func TestHelpListsTheGuideForTheRoleFirst(t *testing.T) {
 }
 
 func TestEveryGuideOpensBeforeJoiningARoom(t *testing.T) {
-	s := screentest.New(t, &screentest.Fake{CurrentSignInStage: device.StageRoomList}, screentest.EnglishOptions(theme.Light), screentest.PhoneSize)
+	s := screentest.New(
+		t,
+		&screentest.Fake{CurrentSignInStage: device.StageRoomList},
+		screentest.EnglishOptions(theme.Light),
+		screentest.PhoneSize,
+	)
 	s.OpenSettings()
 	s.Tap("Help")
 	if !s.ShowsText("in Vietnamese") {

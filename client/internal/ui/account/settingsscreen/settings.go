@@ -53,22 +53,47 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.currentUser.ID != "" {
 		objects = append(objects, widget.NewText(v.currentUser.Name, widget.StyleHeading),
-			widget.NewText(display.JoinWithDots(v.currentUser.FullPosition(), v.roomName), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
+			widget.NewText(
+				display.JoinWithDots(v.currentUser.FullPosition(), v.roomName),
+				widget.StyleSecondary.Colored(theme.SecondaryTextColor),
+			))
 	}
 	objects = append(objects,
 		pane.WithLabelAbove("language.label", v.languageChoice()),
 		pane.WithLabelAbove("common.text_size", v.buildTextScaleChoice()),
 		pane.WithLabelAbove("common.appearance", v.themeChoice()),
-		pane.WithLabelAbove("settings.contrast", v.buildOnOffChoice("settings.contrast_usual", "settings.contrast_high", v.Shell.Preferences().Contrast, func(p *shell.Preferences, on bool) { p.Contrast = on })),
+		pane.WithLabelAbove("settings.contrast", v.buildOnOffChoice(
+			"settings.contrast_usual",
+			"settings.contrast_high",
+			v.Shell.Preferences().Contrast,
+			func(p *shell.Preferences, on bool) { p.Contrast = on },
+		)),
 		pane.WithLabelAbove("settings.density", v.buildOnOffChoice("settings.density_touch", "settings.density_mouse",
 			v.Shell.Preferences().Mouse, func(p *shell.Preferences, on bool) { p.Mouse = on })),
-		pane.WithLabelAbove("settings.hand", v.buildOnOffChoice("settings.right_hand", "settings.left_hand", v.Shell.Preferences().LeftHand, func(p *shell.Preferences, on bool) { p.LeftHand = on })),
-		pane.WithLabelAbove("settings.motion", v.buildOnOffChoice("settings.motion_on", "settings.motion_off", v.Shell.Preferences().Still, func(p *shell.Preferences, on bool) { p.Still = on })))
+		pane.WithLabelAbove("settings.hand", v.buildOnOffChoice(
+			"settings.right_hand",
+			"settings.left_hand",
+			v.Shell.Preferences().LeftHand,
+			func(p *shell.Preferences, on bool) { p.LeftHand = on },
+		)),
+		pane.WithLabelAbove("settings.motion", v.buildOnOffChoice(
+			"settings.motion_on",
+			"settings.motion_off",
+			v.Shell.Preferences().Still,
+			func(p *shell.Preferences, on bool) { p.Still = on },
+		)))
 	if v.Shell.Options.ToggleFullScreen != nil {
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.ButtonTinted, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
+		objects = append(objects, widget.NewWrappingRow(
+			theme.Gap,
+			widget.NewButton(i18n.T("settings.full_screen"), widget.ButtonTinted, v.Shell.Options.ToggleFullScreen).
+				WithIcon(icons.Maximize),
+		))
 	}
 	if v.currentUser.ID == "" { // there is no account menu yet
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, v.OpenHelp).WithIcon(icons.Info)))
+		objects = append(objects, widget.NewWrappingRow(
+			theme.Gap,
+			widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, v.OpenHelp).WithIcon(icons.Info),
+		))
 	}
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, 640, objects...), nil)
 }
@@ -154,8 +179,13 @@ func (a *Area) OpenAccountMenu() {
 }
 
 func (a *Area) confirmSignOut() {
-	q := widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), HelpText: i18n.T("signin.sign_out_help"),
-		YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+	q := widget.Confirmation{
+		Title:       i18n.T("signin.sign_out_ask"),
+		HelpText:    i18n.T("signin.sign_out_help"),
+		YesLabel:    i18n.T("signin.sign_out"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}
 	if lines := a.unsentDataWarnings(); len(lines) > 0 {
 		q.Title = i18n.T("signin.unsent_ask")
 		q.HelpText = strings.Join(lines, "\n")

@@ -21,8 +21,12 @@ func TestSignOutWarnsOfUnsentData(t *testing.T) {
 		ask    string
 	}{
 		"nothing": {votes.UnsentCounts{}, false, []string{i18n.T("signin.sign_out_help")}, "signin.sign_out"},
-		"a ballot and notes": {votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 2}, false,
-			[]string{i18n.N("signin.unsent_ballots", 1), i18n.N("signin.unsent_wishes", 2), i18n.T("signin.unsent_help")}, "signin.unsent_out"},
+		"a ballot and notes": {
+			votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 2},
+			false,
+			[]string{i18n.N("signin.unsent_ballots", 1), i18n.N("signin.unsent_wishes", 2), i18n.T("signin.unsent_help")},
+			"signin.unsent_out",
+		},
 		"a ballot half filled in": {votes.UnsentCounts{}, true, []string{i18n.T("signin.unsent_draft")}, "signin.unsent_out"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -59,7 +63,12 @@ func TestUnsentWarningScreenshots(t *testing.T) {
 		size    fyne.Size
 	}{
 		{"settings-unsent-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize},
-		{"settings-unsent-en-200-phone", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize},
+		{
+			"settings-unsent-en-200-phone",
+			screentest.SignedInFake,
+			shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}},
+			screentest.PhoneSize,
+		},
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			f := p.fake()

@@ -20,15 +20,69 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
 	return []screentest.Case{
-		{"help-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { screensUnderTest(s).OpenHelp() }},
-		{"help-en-phone", screentest.SignedInFake, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness) { screensUnderTest(s).OpenHelp() }},
-		{"guide-vi-phone", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) { screensUnderTest(s).openGuide(guide.Link{File: guide.DelegateGuideFile}) }},
-		{"settings-vi-phone", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) { s.OpenSettings() }},
+		{
+			"help-vi",
+			screentest.SignedInFake,
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(s *screentest.Harness) { screensUnderTest(s).OpenHelp() },
+		},
+		{
+			"help-en-phone",
+			screentest.SignedInFake,
+			screentest.EnglishOptions(theme.Dark),
+			screentest.PhoneSize,
+			func(s *screentest.Harness) { screensUnderTest(s).OpenHelp() },
+		},
+		{
+			"guide-vi-phone",
+			screentest.SignedInFake,
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			func(s *screentest.Harness) { screensUnderTest(s).openGuide(guide.Link{File: guide.DelegateGuideFile}) },
+		},
+		{
+			"settings-vi-phone",
+			screentest.SignedInFake,
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			func(s *screentest.Harness) { s.OpenSettings() },
+		},
 		{"own-files-vi", fakeWithOwnFiles, screentest.VietnameseOptions(1), screentest.TabletSize, openOwnFiles},
-		{"own-pin-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newChangePINPage(screensUnderTest(s))) }},
-		{"own-pin-en-200-phone", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize, func(s *screentest.Harness) { s.Push(newChangePINPage(screensUnderTest(s))) }},
-		{"settings-contrast-vi", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Mode: theme.Light, Scale: 1, Contrast: true}}, screentest.TabletSize, func(s *screentest.Harness) { s.OpenSettings() }},
-		{"settings-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.OpenSettings() }},
-		{"settings-en-200-phone", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize, func(s *screentest.Harness) { s.OpenSettings() }},
+		{
+			"own-pin-vi",
+			screentest.SignedInFake,
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(s *screentest.Harness) { s.Push(newChangePINPage(screensUnderTest(s))) },
+		},
+		{
+			"own-pin-en-200-phone",
+			screentest.SignedInFake,
+			shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}},
+			screentest.PhoneSize,
+			func(s *screentest.Harness) { s.Push(newChangePINPage(screensUnderTest(s))) },
+		},
+		{
+			"settings-contrast-vi",
+			screentest.SignedInFake,
+			shell.Options{Preferences: shell.Preferences{Mode: theme.Light, Scale: 1, Contrast: true}},
+			screentest.TabletSize,
+			func(s *screentest.Harness) { s.OpenSettings() },
+		},
+		{
+			"settings-vi",
+			screentest.SignedInFake,
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(s *screentest.Harness) { s.OpenSettings() },
+		},
+		{
+			"settings-en-200-phone",
+			screentest.SignedInFake,
+			shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}},
+			screentest.PhoneSize,
+			func(s *screentest.Harness) { s.OpenSettings() },
+		},
 	}
 }

@@ -73,7 +73,10 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 	}
 	objects = append(objects, j.drawRooms()...)
 	objects = append(objects, widget.WithPadding(0, 8, widget.Divider()), j.addressField(),
-		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("join.enter"), widget.ButtonTinted, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn)))
+		widget.NewWrappingRow(
+			theme.Gap,
+			widget.NewButton(i18n.T("join.enter"), widget.ButtonTinted, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn),
+		))
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(j.scroll, pane.ListWidth, objects...), nil)
 }
 
@@ -114,7 +117,12 @@ func (j *joinPage) drawRooms() []fyne.CanvasObject {
 }
 
 func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.roomsView.JoiningRowKey, ShowChevron: true}
+	data := widget.CardData{
+		Badge:       widget.Badge{Icon: icons.Monitor},
+		Title:       r.Name,
+		Selected:    r.Key == j.roomsView.JoiningRowKey,
+		ShowChevron: true,
+	}
 	var last, address, place string
 	if r.LastUserName != "" {
 		last = i18n.T("join.last_person", r.LastUserName)
@@ -162,7 +170,11 @@ func (j *joinPage) drawServerKeyWarning() fyne.CanvasObject {
 	state := widget.EmptyState(icons.TriangleAlert, i18n.T("join.key_changed_title"), i18n.T("join.key_changed_help"), other)
 	objects := []fyne.CanvasObject{state}
 	if key := j.roomIDWithRejectedServerKey(); key != "" {
-		objects = append(objects, widget.MaxWidth(320, widget.NewButton(i18n.T("join.forget"), widget.ButtonPlain, func() { j.confirmForgetRoom(key) })))
+		objects = append(objects, widget.MaxWidth(320, widget.NewButton(
+			i18n.T("join.forget"),
+			widget.ButtonPlain,
+			func() { j.confirmForgetRoom(key) },
+		)))
 	}
 	return pane.FillScrollWithColumn(j.scroll, pane.ListWidth, objects...)
 }
@@ -182,8 +194,13 @@ func (j *joinPage) roomIDWithRejectedServerKey() string {
 }
 
 func (j *joinPage) confirmForgetRoom(key string) {
-	j.Shell.Confirm(widget.Confirmation{Title: i18n.T("join.forget_ask"), HelpText: i18n.T("join.forget_help"),
-		YesLabel: i18n.T("join.forget"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
+	j.Shell.Confirm(widget.Confirmation{
+		Title:       i18n.T("join.forget_ask"),
+		HelpText:    i18n.T("join.forget_help"),
+		YesLabel:    i18n.T("join.forget"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, func() {
 		j.Device.ForgetRoom(key)
 		j.serverKeyWarningDismissed = true
 		j.Shell.Update()

@@ -55,8 +55,13 @@ func (v *lockPage) unlock(secret string) {
 }
 
 func (v *lockPage) Draw() fyne.CanvasObject {
-	objects := append([]fyne.CanvasObject{widget.NewText(v.view.Name, widget.StyleHeading.Centered()), widget.NewText(i18n.T("signin.locked_help"), widget.StyleSecondary.Centered())},
-		refusalBanner(v.view.ErrorCode, v.usesPassword)...)
+	objects := append(
+		[]fyne.CanvasObject{
+			widget.NewText(v.view.Name, widget.StyleHeading.Centered()),
+			widget.NewText(i18n.T("signin.locked_help"), widget.StyleSecondary.Centered()),
+		},
+		refusalBanner(v.view.ErrorCode, v.usesPassword)...,
+	)
 	if v.view.ProviderURL != "" {
 		objects = append(objects, providerPageControls(v.view.ProviderURL)...)
 	}
@@ -67,8 +72,13 @@ func (v *lockPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.MaxWidth(340, v.pinPad))
 	}
 	signOut := widget.NewButton(i18n.T("signin.sign_out"), widget.ButtonTinted, func() {
-		v.Shell.Confirm(widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), HelpText: i18n.T("signin.sign_out_help"),
-			YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
+		v.Shell.Confirm(widget.Confirmation{
+			Title:       i18n.T("signin.sign_out_ask"),
+			HelpText:    i18n.T("signin.sign_out_help"),
+			YesLabel:    i18n.T("signin.sign_out"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		}, func() {
 			v.Device.SignOut()
 			v.Shell.Update()
 		})

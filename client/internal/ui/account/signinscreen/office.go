@@ -84,7 +84,11 @@ func (v *signInPage) submitOfficeAccount() {
 	if secret := v.office.field.Text(); secret != "" && !v.signInView.Busy && v.lockoutTimeText() == "" {
 		v.office.submitted = true
 		v.office.field.SetText("")
-		v.Device.SignInWithOfficeAccount(cmp.Or(meeting.PersonID(v.typedName), v.selectedPersonID), secret, v.deviceUsage() == device.UsageShared)
+		v.Device.SignInWithOfficeAccount(
+			cmp.Or(meeting.PersonID(v.typedName), v.selectedPersonID),
+			secret,
+			v.deviceUsage() == device.UsageShared,
+		)
 		v.Shell.Update()
 	}
 }
@@ -92,7 +96,8 @@ func (v *signInPage) submitOfficeAccount() {
 // providerPageControls returns the help and the button for getting a code from the OpenID Connect page.
 func providerPageControls(address string) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewText(i18n.T("identity.browser_help"), widget.StyleSecondary),
-		widget.NewButton(i18n.T("identity.open_browser"), widget.ButtonTinted, func() { openProviderPage(address) }).WithHeight(widget.ButtonHeightLarge)}
+		widget.NewButton(i18n.T("identity.open_browser"), widget.ButtonTinted, func() { openProviderPage(address) }).
+			WithHeight(widget.ButtonHeightLarge)}
 }
 
 // openProviderPage opens only HTTPS addresses, because the system would start a program for any other scheme.

@@ -204,9 +204,16 @@ func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
 		v.Device.ConfirmKeyCode()
 		v.Shell.Update()
 	}).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.ShieldCheck)
-	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.ButtonTinted, func() { v.Back() }).WithHeight(widget.ButtonHeightLarge)
-	objects := []fyne.CanvasObject{widget.NewText(v.signInView.RoomName, widget.StyleTitle), widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
-		widget.NewPanel(widget.NewText(v.signInView.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.SecondaryTextColor))}
+	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.ButtonTinted, func() { v.Back() }).
+		WithHeight(widget.ButtonHeightLarge)
+	objects := []fyne.CanvasObject{
+		widget.NewText(v.signInView.RoomName, widget.StyleTitle),
+		widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
+		widget.NewPanel(widget.NewText(v.signInView.KeyCode, widget.StyleTitle.Centered())),
+		same,
+		differs,
+		widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.SecondaryTextColor)),
+	}
 	return pane.FillScrollWithColumn(v.scroll, 560, objects...)
 }
 
@@ -227,11 +234,21 @@ func (v *signInPage) drawNameList() fyne.CanvasObject {
 			v.Shell.Refresh()
 		}
 	}
-	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.signInView.RoomName, widget.StyleSecondary.Colored(theme.SecondaryTextColor))}
+	head := []fyne.CanvasObject{
+		widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle),
+		widget.NewText(v.signInView.RoomName, widget.StyleSecondary.Colored(theme.SecondaryTextColor)),
+	}
 	head = append(head, v.errorBanner()...)
 	head = append(head, v.searchField)
-	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, widget.Column(theme.Gap, append(shell.UpdateBanners(v.signInView.UpdateURL), v.nameCards()...)...))))
-	return widget.NewTopMiddleBottomLayout(widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 16, widget.Column(theme.Gap, head...))), v.namesScroll, nil)
+	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(
+		pane.ListWidth,
+		widget.WithPadding(16, 12, widget.Column(theme.Gap, append(shell.UpdateBanners(v.signInView.UpdateURL), v.nameCards()...)...)),
+	))
+	return widget.NewTopMiddleBottomLayout(
+		widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 16, widget.Column(theme.Gap, head...))),
+		v.namesScroll,
+		nil,
+	)
 }
 
 // errorBanner shows why the last attempt failed, unless the error is about the PIN.
@@ -239,7 +256,8 @@ func (v *signInPage) errorBanner() []fyne.CanvasObject {
 	switch {
 	case v.signInView.ErrorCode == "" && v.signInView.SetsProfile:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("signin.sets_profile"), "", nil)}
-	case v.signInView.ErrorCode == "", v.signInView.ErrorCode == "wrong_pin", v.signInView.ErrorCode == "too_many_attempts", len(v.signInView.People) == 0 && !v.signInView.NamesHidden:
+	case v.signInView.ErrorCode == "", v.signInView.ErrorCode == "wrong_pin",
+		v.signInView.ErrorCode == "too_many_attempts", len(v.signInView.People) == 0 && !v.signInView.NamesHidden:
 		return nil
 	case v.signInView.ErrorCode == "admission_accepted":
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
@@ -269,7 +287,12 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 		if p.IsProjector {
 			mark = widget.Badge{Icon: icons.Tv}
 		}
-		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: p.FullPosition(), ShowChevron: true}, func() { v.selectPerson(p.ID) })
+		card := widget.NewCard(widget.CardData{
+			Badge:       mark,
+			Title:       p.Name,
+			Subtitle:    p.FullPosition(),
+			ShowChevron: true,
+		}, func() { v.selectPerson(p.ID) })
 		if p.IsProjector {
 			screens = append(screens, card)
 		} else {
@@ -285,7 +308,10 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 	case len(out) == 0:
 		out = append(out, widget.EmptyState(icons.Search, i18n.T("signin.no_name"), i18n.T("signin.no_name_help"), nil))
 	case hidden > 0:
-		out = append(out, widget.NewText(i18n.N("signin.more_names", hidden), widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
+		out = append(out, widget.NewText(
+			i18n.N("signin.more_names", hidden),
+			widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor),
+		))
 	}
 	return out
 }
@@ -356,7 +382,12 @@ func (v *signInPage) updatePINMessage() {
 func (v *signInPage) drawUsageQuestion() fyne.CanvasObject {
 	v.searchField = nil // typed keys must not go to the name list
 	answer := func(usage device.Usage, icon icons.Name, title, help string) fyne.CanvasObject {
-		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Subtitle: help, ShowChevron: true}, func() {
+		return widget.NewCard(widget.CardData{
+			Badge:       widget.Badge{Icon: icon},
+			Title:       title,
+			Subtitle:    help,
+			ShowChevron: true,
+		}, func() {
 			v.usage = usage
 			v.Shell.Window.Canvas().Unfocus()
 			v.Shell.Refresh()

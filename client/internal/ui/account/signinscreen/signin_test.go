@@ -39,7 +39,9 @@ func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	}
 	f.SignInView.RetryAllowedAt = time.Now().Add(-time.Second)
 	s.Update()
-	if s.ShowsText("Nhập sai mã PIN nhiều lần") || s.ShowsText(i18n.Refusal("too_many_attempts")) || !s.ShowsText(i18n.T("signin.pin_prompt")) {
+	if s.ShowsText("Nhập sai mã PIN nhiều lần") ||
+		s.ShowsText(i18n.Refusal("too_many_attempts")) ||
+		!s.ShowsText(i18n.T("signin.pin_prompt")) {
 		t.Error("the lockout message remains after the wait")
 	}
 }
@@ -66,8 +68,17 @@ func TestSignInNameSearch(t *testing.T) {
 		typed string
 		found bool
 	}{
-		{"", true}, {"hoa", true}, {"dang thi", true}, {"ĐẶNG", true}, {"thi dang", true}, {"pho chu tich", true}, {"oa", false}, {"hoa nam", false}, {"  hòa  ", true},
-		{"hoa", true}, {"hỏa", false},
+		{"", true},
+		{"hoa", true},
+		{"dang thi", true},
+		{"ĐẶNG", true},
+		{"thi dang", true},
+		{"pho chu tich", true},
+		{"oa", false},
+		{"hoa nam", false},
+		{"  hòa  ", true},
+		{"hoa", true},
+		{"hỏa", false},
 	} {
 		v.searchField.SetText(c.typed)
 		if s.ShowsText(screentest.SampleUser.Name) != c.found {

@@ -50,7 +50,13 @@ func screenCases() []screentest.Case {
 		{"typed-name-vi-phone", fakeWithHiddenNames, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"new-pin-vi", step("new_pin_required", "", "weak_pin"), screentest.VietnameseOptions(2), screentest.TabletSize, nil},
 		{"totp-setup-vi-phone", step("totp_setup", totpURI, ""), screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
-		{"recovery-codes-en", step(device.StepRecoveryCodes, strings.Repeat("K7QM-2XRD-W4HT-6BNA\n", 9)+"K7QM-2XRD-W4HT-6BNA", ""), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, nil},
+		{
+			"recovery-codes-en",
+			step(device.StepRecoveryCodes, strings.Repeat("K7QM-2XRD-W4HT-6BNA\n", 9)+"K7QM-2XRD-W4HT-6BNA", ""),
+			screentest.EnglishOptions(theme.Dark),
+			screentest.TabletSize,
+			nil,
+		},
 		{"device-pending-vi-phone", step("device_pending", "3F9A61C0", ""), screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"locked-vi-phone", func() *screentest.Fake {
 			return &screentest.Fake{CurrentSignInStage: device.StageLocked, MeetingsView: screentest.SampleMeetings()}
@@ -63,9 +69,27 @@ func screenCases() []screentest.Case {
 		{"code-en-phone", code, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
 		{"names-vi", names, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"names-en-phone", names, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
-		{"pin-en", names, screentest.EnglishOptions(theme.Light), screentest.TabletSize, func(s *screentest.Harness) { s.TopView().(*signInPage).selectPerson("hoa") }},
-		{"office-password-vi", fakeWithProvider(protocol.IdentityLDAP), screentest.VietnameseOptions(1), screentest.TabletSize, chooseOfficeAccount},
-		{"office-code-en-phone", fakeWithProvider(protocol.IdentityOIDC), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, chooseOfficeAccount},
+		{
+			"pin-en",
+			names,
+			screentest.EnglishOptions(theme.Light),
+			screentest.TabletSize,
+			func(s *screentest.Harness) { s.TopView().(*signInPage).selectPerson("hoa") },
+		},
+		{
+			"office-password-vi",
+			fakeWithProvider(protocol.IdentityLDAP),
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			chooseOfficeAccount,
+		},
+		{
+			"office-code-en-phone",
+			fakeWithProvider(protocol.IdentityOIDC),
+			screentest.EnglishOptions(theme.Dark),
+			screentest.PhoneSize,
+			chooseOfficeAccount,
+		},
 		{"office-required-vi-phone", func() *screentest.Fake {
 			f := fakeWithProvider(protocol.IdentityLDAP)()
 			f.SignInView.ErrorCode = protocol.CodeOfficeAccountRequired

@@ -30,7 +30,12 @@ type entryForm struct {
 
 // build returns a field for each label, and a button that submits their text if none is empty. Two fields must hold the
 // same text. Submitting clears the fields.
-func (f *entryForm) build(newField func(label, hint string) *input.TextField, labels []string, busy bool, onSubmit func(string)) (out []fyne.CanvasObject) {
+func (f *entryForm) build(
+	newField func(label, hint string) *input.TextField,
+	labels []string,
+	busy bool,
+	onSubmit func(string),
+) (out []fyne.CanvasObject) {
 	if !slices.Equal(f.labels, labels) {
 		*f = entryForm{labels: labels}
 		for _, label := range labels {
@@ -103,12 +108,14 @@ func secondaryText(s string) fyne.CanvasObject {
 func (v *signInPage) drawNameField() fyne.CanvasObject {
 	v.searchField = nil
 	return pane.FillScrollWithColumn(v.scroll, formWidth, slices.Concat(
-		[]fyne.CanvasObject{widget.NewText(v.signInView.RoomName, widget.StyleTitle), secondaryText(i18n.T("signin.names_hidden"))}, v.errorBanner(),
+		[]fyne.CanvasObject{widget.NewText(v.signInView.RoomName, widget.StyleTitle), secondaryText(i18n.T("signin.names_hidden"))},
+		v.errorBanner(),
 		v.form.build(input.NewTextField, []string{i18n.T("noscript.who")}, false, func(name string) {
 			v.typedName = strings.TrimSpace(name)
 			v.Shell.Window.Canvas().Unfocus()
 			v.Shell.Redraw()
-		}))...)
+		}),
+	)...)
 }
 
 func (v *signInPage) drawPasswordEntry(p device.PersonRow) fyne.CanvasObject {
@@ -143,7 +150,10 @@ func (v *signInPage) drawStep() fyne.CanvasObject {
 	case protocol.CodeDevicePending:
 		title = i18n.T("signin.device_code")
 		help = i18n.Refusal(step.Kind)
-		body = append(body, widget.NewPanel(widget.NewText(step.Detail, widget.StyleTitle.Centered())), mainButton(i18n.T("common.retry"), busy, func() { proceed("") }))
+		body = append(body,
+			widget.NewPanel(widget.NewText(step.Detail, widget.StyleTitle.Centered())),
+			mainButton(i18n.T("common.retry"), busy, func() { proceed("") }),
+		)
 	case protocol.CodeNewPINRequired:
 		title = i18n.T("signin.change_pin")
 		help = i18n.Refusal(step.Kind)
@@ -151,7 +161,12 @@ func (v *signInPage) drawStep() fyne.CanvasObject {
 	case protocol.CodeNewPasswordRequired:
 		title = i18n.T("signin.change_password")
 		help = i18n.Refusal(step.Kind)
-		body = v.form.build(input.NewPasswordField, []string{i18n.T("signin.new_password"), i18n.T("signin.new_password_again")}, busy, proceed)
+		body = v.form.build(
+			input.NewPasswordField,
+			[]string{i18n.T("signin.new_password"), i18n.T("signin.new_password_again")},
+			busy,
+			proceed,
+		)
 	case protocol.CodeTOTPSetup:
 		title = i18n.T("signin.totp_setup")
 		help = i18n.T("signin.totp_setup_help")
@@ -168,8 +183,15 @@ func (v *signInPage) drawStep() fyne.CanvasObject {
 		help = i18n.Refusal(step.Kind)
 		body = v.form.build(input.NewTextField, []string{i18n.T("signin.code")}, busy, proceed)
 	}
-	head := append([]fyne.CanvasObject{widget.NewText(title, widget.StyleTitle), widget.NewText(help, widget.StyleBody)}, refusalBanner(v.signInView.ErrorCode, false)...)
-	return widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("common.back"), back, ""), pane.FillScrollWithColumn(v.scroll, 560, append(head, body...)...), nil)
+	head := append([]fyne.CanvasObject{
+		widget.NewText(title, widget.StyleTitle),
+		widget.NewText(help, widget.StyleBody),
+	}, refusalBanner(v.signInView.ErrorCode, false)...)
+	return widget.NewTopMiddleBottomLayout(
+		widget.NewTopBar(i18n.T("common.back"), back, ""),
+		pane.FillScrollWithColumn(v.scroll, 560, append(head, body...)...),
+		nil,
+	)
 }
 
 // drawTOTPSecret shows an otpauth:// URI as a QR code, and its secret for typing.

@@ -15,7 +15,10 @@ func TestOutdatedAppShowsDownloadPage(t *testing.T) {
 	signedIn := screentest.SignedInFake()
 	signedIn.MeetingsView.Status = agenda.Status{ConnState: session.ConnEnded, EndErrorCode: session.CodeClientTooOld, UpdateURL: page}
 	for name, f := range map[string]*screentest.Fake{
-		"room list": {CurrentSignInStage: device.StageRoomList, RoomsView: device.RoomsView{ErrorCode: session.CodeClientTooOld, UpdateURL: page}},
+		"room list": {
+			CurrentSignInStage: device.StageRoomList,
+			RoomsView:          device.RoomsView{ErrorCode: session.CodeClientTooOld, UpdateURL: page},
+		},
 		"sign-in":   {CurrentSignInStage: device.StageSignIn, SignInView: device.SignInView{RoomName: "Phòng họp A", UpdateURL: page}},
 		"signed in": signedIn,
 	} {

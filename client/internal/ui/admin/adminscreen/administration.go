@@ -84,14 +84,24 @@ type Screen struct {
 
 // New creates the screen with the section or tab that id names; see Show. The caller must call Close.
 func New(stack *pane.Stack, services Services, links Links, id string) *Screen {
-	s := &Screen{services: services, links: links, list: pane.NewSpaceFillingComponent(), header: pane.NewComponent(),
-		banners: pane.NewComponent(), body: container.New(pane.FillLayout{})}
+	s := &Screen{
+		services: services,
+		links:    links,
+		list:     pane.NewSpaceFillingComponent(),
+		header:   pane.NewComponent(),
+		banners:  pane.NewComponent(),
+		body:     container.New(pane.FillLayout{}),
+	}
 	s.host = pane.NewHost(services.Device, services.Drafts, s.Refresh)
 	s.host.Stack = stack
 	s.host.Save = links.Save
 	s.host.Print = links.Print
 	s.room = roomadmin.New(s.host, roomadmin.Services{Agenda: services.Agenda, RoomAdmin: services.Room})
-	s.units = units.New(s.host, services.Units, units.Links{AddPeople: s.room.AddPeople, OpenMeeting: links.OpenMeeting, PickWorkbook: links.PickWorkbook})
+	s.units = units.New(s.host, services.Units, units.Links{
+		AddPeople:    s.room.AddPeople,
+		OpenMeeting:  links.OpenMeeting,
+		PickWorkbook: links.PickWorkbook,
+	})
 	s.rules = rules.New(s.host, services.Rules)
 	s.page = widget.NewTopMiddleBottomLayout(s.header.Object(), s.body, s.banners.Object())
 	s.base = container.New(splitLayout{s: s}, s.list.Object(), container.NewStack(s.page), widget.Divider())
@@ -188,7 +198,9 @@ func (s *Screen) Refresh() {
 		s.page.Refresh()
 	}
 	sections := allowed.sections()
-	if s.list.RebuildIfChanged([]any{sections.ids(), s.tab.sectionKey, s.isNarrow()}, func() fyne.CanvasObject { return s.buildList(sections) }) {
+	if s.list.RebuildIfChanged([]any{sections.ids(), s.tab.sectionKey, s.isNarrow()}, func() fyne.CanvasObject {
+		return s.buildList(sections)
+	}) {
 		s.base.Refresh()
 	}
 	s.host.Stack.Refresh()
@@ -215,7 +227,12 @@ func (s *Screen) buildList(sections tabList) fyne.CanvasObject {
 	isNarrow := s.isNarrow()
 	column := widget.Column(2)
 	for _, t := range sections {
-		data := widget.CardData{Title: i18n.T(t.sectionKey), Compact: !isNarrow, ShowChevron: isNarrow, Selected: !isNarrow && t.sectionKey == s.tab.sectionKey}
+		data := widget.CardData{
+			Title:       i18n.T(t.sectionKey),
+			Compact:     !isNarrow,
+			ShowChevron: isNarrow,
+			Selected:    !isNarrow && t.sectionKey == s.tab.sectionKey,
+		}
 		column.Objects = append(column.Objects, widget.NewCard(data, func() { s.open(t) }))
 	}
 	if isNarrow {

@@ -44,7 +44,12 @@ func (fakeServices) JoinInfo() device.RoomJoinDetails {
 
 func newScreen(stack *pane.Stack, fake *desktest.Fake, id string) *Screen {
 	f := fakeServices{fake}
-	return New(stack, Services{Agenda: f, Device: f, Drafts: f, Room: f, Units: f, Rules: f, Emblem: f, Server: f, Security: f}, Links{Save: f.Save}, id)
+	return New(
+		stack,
+		Services{Agenda: f, Device: f, Drafts: f, Room: f, Units: f, Rules: f, Emblem: f, Server: f, Security: f},
+		Links{Save: f.Save},
+		id,
+	)
 }
 
 var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host) {
@@ -74,14 +79,35 @@ func fakeOffice(a access) *desktest.Fake {
 	f.RoomDevices = *ready.devices
 	f.MeetingList.Maintenance.RecoverySheet = true
 	f.Units.Room.Name = "UBND xã Tân Minh"
-	f.Health.Checks = append(ready.checks, check("disk", protocol.HealthCheckWarning, "Ổ đĩa dữ liệu chỉ còn trống 812 MB.", "Dọn bớt tệp trên ổ đĩa đó."))
+	f.Health.Checks = append(ready.checks, check(
+		"disk",
+		protocol.HealthCheckWarning,
+		"Ổ đĩa dữ liệu chỉ còn trống 812 MB.",
+		"Dọn bớt tệp trên ổ đĩa đó.",
+	))
 	f.Backups = protocol.Backups{Folder: "/srv/sao-luu", Last: at}
 	for i := range 40 {
 		made := at.AddDate(0, 0, -i)
-		f.Backups.Backups = append(f.Backups.Backups, protocol.Backup{Name: "room-4tq/" + made.Format("20060102-150405") + ".json", Created: made})
-		f.Roster.People = append(f.Roster.People, device.PersonRow{ID: roster.PersonID(fmt.Sprint(i)), Name: "Nguyễn Thị Minh Thư", Position: "Chuyên viên", Unit: "Phòng Kinh tế"})
-		f.AuditLog.Records = append(f.AuditLog.Records, protocol.AuditRecord{ID: int64(99 - i), At: made, What: protocol.AuditOpened, Category: protocol.AuditDocuments,
-			Name: "Nguyễn Thị Minh Thư", Title: "Tờ trình dự toán ngân sách.pdf", Detail: "Phiên họp thường kỳ tháng 11", Address: "192.168.1.20"})
+		f.Backups.Backups = append(f.Backups.Backups, protocol.Backup{
+			Name:    "room-4tq/" + made.Format("20060102-150405") + ".json",
+			Created: made,
+		})
+		f.Roster.People = append(f.Roster.People, device.PersonRow{
+			ID:       roster.PersonID(fmt.Sprint(i)),
+			Name:     "Nguyễn Thị Minh Thư",
+			Position: "Chuyên viên",
+			Unit:     "Phòng Kinh tế",
+		})
+		f.AuditLog.Records = append(f.AuditLog.Records, protocol.AuditRecord{
+			ID:       int64(99 - i),
+			At:       made,
+			What:     protocol.AuditOpened,
+			Category: protocol.AuditDocuments,
+			Name:     "Nguyễn Thị Minh Thư",
+			Title:    "Tờ trình dự toán ngân sách.pdf",
+			Detail:   "Phiên họp thường kỳ tháng 11",
+			Address:  "192.168.1.20",
+		})
 	}
 	return f
 }
@@ -105,7 +131,13 @@ func TestEachRightGivesOnlyItsTabs(t *testing.T) {
 
 func TestForbiddenTabIsNeverOpened(t *testing.T) {
 	suite.RunWithFake(t, fakeOffice(secretary), laptop, func(b harness) {
-		for id, want := range map[string]string{"backups": "overview", "office": "emblem", "invitation": "people", "nonsense": "overview", "halls": "halls"} {
+		for id, want := range map[string]string{
+			"backups":    "overview",
+			"office":     "emblem",
+			"invitation": "people",
+			"nonsense":   "overview",
+			"halls":      "halls",
+		} {
 			b.UI.Show(id)
 			if b.UI.Section() != want || b.Host.Stack.Depth() > 0 {
 				t.Errorf("%s opens %s, want %s", id, b.UI.Section(), want)
@@ -262,7 +294,10 @@ func TestScreensOnALaptop(t *testing.T) {
 	s := inShell(t, fakeOffice(all), all)
 	s.OpenPlace(shell.PlaceAdministration)
 	screen := s.TopView().(*shell.ConsoleView).Console.(*Screen)
-	for _, id := range []string{"overview", "office", "people", "units", "bodies", "templates", "documents", "mail", "backups", "security", "log"} {
+	for _, id := range []string{
+		"overview", "office", "people", "units", "bodies", "templates", "documents", "mail", "backups", "security",
+		"log",
+	} {
 		screen.Show(id)
 		s.RunQueuedWork()
 		uitest.AssertSnapshot(t, id, s.Window.Canvas(), nil)
@@ -285,7 +320,11 @@ func TestCtrlKOffersOnlyTheSectionsThatTheUserMayOpen(t *testing.T) {
 }
 
 func TestJoinedPageShowsOnlyTheGroupsOfTheUsersRights(t *testing.T) {
-	for rights, want := range map[access][2]bool{administrator: {true, false}, secretary: {false, true}, administrator | secretary: {true, true}} {
+	for rights, want := range map[access][2]bool{
+		administrator:             {true, false},
+		secretary:                 {false, true},
+		administrator | secretary: {true, true},
+	} {
 		suite.RunWithFake(t, fakeOffice(rights), laptop, func(b harness) {
 			b.UI.Show("days-off")
 			if got := [2]bool{b.ShowsText(i18n.T("admin.office_names")), b.ShowsText(i18n.T("emblem.choose"))}; got != want {

@@ -78,7 +78,14 @@ func checklist(f facts) []row {
 		}
 	}
 	if lost := f.alerts.LostTitles; len(lost) > 0 {
-		rows = append(rows, row{toDo, i18n.T("restored.server"), i18n.T("restored.lacks", strings.Join(lost, "; ")), "restored.understood", dismissRestore, ""})
+		rows = append(rows, row{
+			toDo,
+			i18n.T("restored.server"),
+			i18n.T("restored.lacks", strings.Join(lost, "; ")),
+			"restored.understood",
+			dismissRestore,
+			"",
+		})
 	}
 	slices.SortStableFunc(rows, func(a, b row) int { return int(a.state - b.state) })
 	return rows
@@ -103,7 +110,11 @@ func (f facts) people() row {
 	if count < 2 {
 		return step("admin.add_people", "admin.add_people_help", "desk.paste_people", pastePeople)
 	}
-	return done("admin.people", i18n.T("admin.people_count", i18n.FormatNumber(count), i18n.FormatNumber(len(deskui.ActiveUnits(f.room.Org, "")))), "people")
+	return done(
+		"admin.people",
+		i18n.T("admin.people_count", i18n.FormatNumber(count), i18n.FormatNumber(len(deskui.ActiveUnits(f.room.Org, "")))),
+		"people",
+	)
 }
 
 func (f facts) office() row {
@@ -160,7 +171,14 @@ func (f facts) backupRows() (out []row) {
 	}
 	switch c := f.check("backup"); {
 	case f.alerts.BackupMessageKey != "":
-		return append(out, row{failed, i18n.T(f.alerts.BackupMessageKey), serverstatus.DescribeLastBackup(f.alerts.LastBackup), "admin.advice", "backups", ""})
+		return append(out, row{
+			failed,
+			i18n.T(f.alerts.BackupMessageKey),
+			serverstatus.DescribeLastBackup(f.alerts.LastBackup),
+			"admin.advice",
+			"backups",
+			"",
+		})
 	case needsAttention(c):
 		return append(out, healthRow(c))
 	case c.State == protocol.HealthCheckGood && f.backups != nil && f.backups.Folder != "" && f.backups.Last.IsZero():
@@ -177,7 +195,14 @@ func (f facts) deviceRows() (out []row) {
 	if f.security != nil && f.security.Profile != security.Standard {
 		n := len(slices.DeleteFunc(slices.Clone(f.security.Devices), func(d protocol.DeviceApproval) bool { return d.Approved }))
 		if n > 0 {
-			out = append(out, row{toDo, i18n.JoinWithDots(i18n.T("security.pending"), i18n.FormatNumber(n)), i18n.T("security.pending_help"), "common.open", "approvals", ""})
+			out = append(out, row{
+				toDo,
+				i18n.JoinWithDots(i18n.T("security.pending"), i18n.FormatNumber(n)),
+				i18n.T("security.pending_help"),
+				"common.open",
+				"approvals",
+				"",
+			})
 		}
 	}
 	if f.devices == nil {
@@ -212,8 +237,10 @@ func (f facts) alertRows() (out []row) {
 		out = append(out, row{toDo, display.ClockTitle(p), display.ClockHelp(p), "clock.check", checkClock, ""})
 	}
 	if a.LogMismatch {
-		out = append(out, row{failed, i18n.T("maintenance.log_mismatch"), i18n.T("maintenance.log_mismatch_detail"), "admin.advice", readAdvice,
-			i18n.T("maintenance.log_mismatch_help")})
+		out = append(out,
+			row{failed, i18n.T("maintenance.log_mismatch"), i18n.T("maintenance.log_mismatch_detail"), "admin.advice", readAdvice,
+				i18n.T("maintenance.log_mismatch_help")},
+		)
 	}
 	if a.BallotsLost {
 		out = append(out, row{failed, i18n.T("maintenance.ballots"), "", "admin.advice", readAdvice, i18n.T("maintenance.ballots_help")})
@@ -234,7 +261,10 @@ func (f facts) alertRows() (out []row) {
 func (f facts) healthRows() (out []row) {
 	passed := 0
 	for _, c := range f.checks {
-		isCovered := c.ID == "mail" || c.ID == "backup" || c.ID == "recovery_sheet" || c.ID == "certificate" && !f.alerts.CertificateDeadline.IsZero()
+		isCovered := c.ID == "mail" ||
+			c.ID == "backup" ||
+			c.ID == "recovery_sheet" ||
+			c.ID == "certificate" && !f.alerts.CertificateDeadline.IsZero()
 		if c.State == protocol.HealthCheckGood {
 			passed++
 		} else if needsAttention(c) && !isCovered {

@@ -22,13 +22,34 @@ func check(id, state, summary, advice string) protocol.HealthCheck {
 // readyOffice returns the facts of an office that has finished its setup.
 func readyOffice() facts {
 	v := desktest.FakeWithUnits().Units
-	v.Room.Org = org.Apply(v.Room.Org, official.Office{Level: official.Commune, Place: "Tân Minh", Chairman: "an", CouncilChairman: "an", HeadOfOffice: "lan"}.Propose(v.Room.Org))
-	return facts{isAdministrator: true, room: v.Room, today: v.Me.Today,
-		mail:    &protocol.MailSettings{Host: "mail.tanminh.gov.vn", Port: 587, From: "vanphong@tanminh.gov.vn"},
-		devices: &protocol.AllDevices{Devices: []protocol.DeviceState{{SignedInDevice: protocol.SignedInDevice{ID: "a"}, Online: true}, {SignedInDevice: protocol.SignedInDevice{ID: "b"}}}},
-		checks: []protocol.HealthCheck{check("backup", protocol.HealthCheckGood, "Bản sao lưu gần nhất: 08:15 24/11/2026, ở ổ đĩa khác.", ""),
+	v.Room.Org = org.Apply(
+		v.Room.Org,
+		official.Office{
+			Level:           official.Commune,
+			Place:           "Tân Minh",
+			Chairman:        "an",
+			CouncilChairman: "an",
+			HeadOfOffice:    "lan",
+		}.Propose(v.Room.Org),
+	)
+	return facts{
+		isAdministrator: true,
+		room:            v.Room,
+		today:           v.Me.Today,
+		mail:            &protocol.MailSettings{Host: "mail.tanminh.gov.vn", Port: 587, From: "vanphong@tanminh.gov.vn"},
+		devices: &protocol.AllDevices{
+			Devices: []protocol.DeviceState{
+				{SignedInDevice: protocol.SignedInDevice{ID: "a"}, Online: true},
+				{SignedInDevice: protocol.SignedInDevice{ID: "b"}},
+			},
+		},
+		checks: []protocol.HealthCheck{
+			check("backup", protocol.HealthCheckGood, "Bản sao lưu gần nhất: 08:15 24/11/2026, ở ổ đĩa khác.", ""),
 			check("office", protocol.HealthCheckGood, "Nhận được tệp Word, Excel, PowerPoint và ảnh HEIC.", ""),
-			check("ocr", protocol.HealthCheckGood, "Nhận dạng được chữ trong bản quét.", ""), check("wifi", protocol.HealthCheckUnknown, "Không biết.", "")}}
+			check("ocr", protocol.HealthCheckGood, "Nhận dạng được chữ trong bản quét.", ""),
+			check("wifi", protocol.HealthCheckUnknown, "Không biết.", ""),
+		},
+	}
 }
 
 func openCures(f facts) (out []remedy) {
@@ -41,9 +62,16 @@ func openCures(f facts) (out []remedy) {
 }
 
 func TestNewRoomListsTheFirstSetupInOrder(t *testing.T) {
-	f := facts{isAdministrator: true, mail: &protocol.MailSettings{}, devices: &protocol.AllDevices{Devices: make([]protocol.DeviceState, 1)},
-		alerts: agenda.MaintenanceAlerts{RecoverySheet: true}, checks: []protocol.HealthCheck{check("recovery_sheet", protocol.HealthCheckWarning, "", "")},
-		room: roster.State{People: map[roster.PersonID]roster.Person{"lan": {Kind: roster.KindPerson}, "screen": {Kind: roster.KindProjector}}}}
+	f := facts{
+		isAdministrator: true,
+		mail:            &protocol.MailSettings{},
+		devices:         &protocol.AllDevices{Devices: make([]protocol.DeviceState, 1)},
+		alerts:          agenda.MaintenanceAlerts{RecoverySheet: true},
+		checks:          []protocol.HealthCheck{check("recovery_sheet", protocol.HealthCheckWarning, "", "")},
+		room: roster.State{
+			People: map[roster.PersonID]roster.Person{"lan": {Kind: roster.KindPerson}, "screen": {Kind: roster.KindProjector}},
+		},
+	}
 	got := openCures(f)
 	want := []remedy{pastePeople, setUpOffice, addMembers, setUpMail, printRecoverySheet, printInstructions}
 	if !slices.Equal(got, want) {
@@ -76,9 +104,15 @@ func TestEachProblemHasOneRowWithItsCure(t *testing.T) {
 		"mail refused": {warn("mail"), []remedy{"mail"}},
 		"disk":         {warn("disk"), []remedy{readAdvice}},
 		"one disk":     {warn("backup"), []remedy{readAdvice}},
-		"backup fails": {func(f *facts) { warn("backup")(f); f.alerts.BackupMessageKey = "maintenance.backup_full" }, []remedy{"backups"}},
-		"certificate":  {func(f *facts) { warn("certificate")(f); f.alerts.CertificateDeadline = time.Now() }, []remedy{uploadCertificate}},
-		"full device":  {func(f *facts) { f.devices.Devices[0].Full = true }, []remedy{"devices"}},
+		"backup fails": {func(f *facts) {
+			warn("backup")(f)
+			f.alerts.BackupMessageKey = "maintenance.backup_full"
+		}, []remedy{"backups"}},
+		"certificate": {func(f *facts) {
+			warn("certificate")(f)
+			f.alerts.CertificateDeadline = time.Now()
+		}, []remedy{uploadCertificate}},
+		"full device": {func(f *facts) { f.devices.Devices[0].Full = true }, []remedy{"devices"}},
 		"new device": {func(f *facts) {
 			f.security = &protocol.Security{Profile: security.Level3, Devices: make([]protocol.DeviceApproval, 1)}
 		}, []remedy{"approvals"}},
@@ -106,7 +140,12 @@ func TestEachProblemHasOneRowWithItsCure(t *testing.T) {
 func TestCommandsAndPathsAreOnlyInTheAdvice(t *testing.T) {
 	for _, c := range []struct{ summary, advice, title, detail string }{
 		{"Bản ngày 16/12/2026 ở cùng ổ đĩa.", "Đặt --backups.", "Bản ngày 16/12/2026 ở cùng ổ đĩa.", i18n.T("server_status.ask_it")},
-		{"Không tìm thấy /media/usb/sao luu (bản gần nhất: 15/12).", "Nối lại ổ đĩa.", "Không tìm thấy … (bản gần nhất: 15/12).", "Nối lại ổ đĩa."},
+		{
+			"Không tìm thấy /media/usb/sao luu (bản gần nhất: 15/12).",
+			"Nối lại ổ đĩa.",
+			"Không tìm thấy … (bản gần nhất: 15/12).",
+			"Nối lại ổ đĩa.",
+		},
 		{`Chưa có bản nào trong C:\Program Files\phonghop.`, "Chờ.", "Chưa có bản nào trong ….", "Chờ."},
 	} {
 		r := healthRow(check("disk", protocol.HealthCheckBad, c.summary, c.advice))

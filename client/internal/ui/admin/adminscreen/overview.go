@@ -86,9 +86,17 @@ func (o *overview) model() any {
 	}
 	meetings := o.services.Agenda.Meetings()
 	structure := o.services.Units.Org()
-	o.rows = checklist(facts{isAdministrator: meetings.CanAdminister, alerts: meetings.Maintenance, room: structure.Room, today: structure.Me.Today,
-		checks: o.health.Value.Checks, mail: loaded(&o.mail), devices: loaded(&o.devices), security: loaded(&o.security),
-		backups: loaded(&o.backups)})
+	o.rows = checklist(facts{
+		isAdministrator: meetings.CanAdminister,
+		alerts:          meetings.Maintenance,
+		room:            structure.Room,
+		today:           structure.Me.Today,
+		checks:          o.health.Value.Checks,
+		mail:            loaded(&o.mail),
+		devices:         loaded(&o.devices),
+		security:        loaded(&o.security),
+		backups:         loaded(&o.backups),
+	})
 	return []any{o.rows, o.services.Device.JoinInfo(), device.ErrorCode(o.err())}
 }
 
@@ -99,7 +107,12 @@ func (o *overview) build() []fyne.CanvasObject {
 	}
 	open := len(slices.DeleteFunc(slices.Clone(o.rows), func(r row) bool { return r.state == good }))
 	if open > 0 {
-		main.Add(widget.Column(8, section.Heading(i18n.JoinWithDots(i18n.T("admin.to_do"), i18n.FormatNumber(open))), o.buildRows(o.rows[:open]), widget.Column(0)))
+		main.Add(widget.Column(
+			8,
+			section.Heading(i18n.JoinWithDots(i18n.T("admin.to_do"), i18n.FormatNumber(open))),
+			o.buildRows(o.rows[:open]),
+			widget.Column(0),
+		))
 	}
 	if open < len(o.rows) {
 		main.Add(widget.Column(8, section.Heading(i18n.T("admin.working")), o.buildRows(o.rows[open:])))
@@ -211,7 +224,12 @@ func (o *overview) openClock() {
 		})
 	})
 	text := i18n.Join("\n", display.ClockTimes(alert, clock.Now()), display.ClockHelp(alert.Problem))
-	page := pane.FormLayout(display.ClockTitle(alert.Problem), o.host.Back, widget.DialogButtons(buttons...), pane.Paragraphs(text, widget.StyleBody))
+	page := pane.FormLayout(
+		display.ClockTitle(alert.Problem),
+		o.host.Back,
+		widget.DialogButtons(buttons...),
+		pane.Paragraphs(text, widget.StyleBody),
+	)
 	o.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }
 

@@ -55,8 +55,20 @@ func allTabs() tabList {
 	type view = *section.View
 	return tabList{
 		{"overview", "admin.overview", "", administrator | secretary, newOverview},
-		{"office", "admin.office", "admin.office_names", administrator, func(s *Screen) view { return s.units.Office(s.room.EditRoomName) }},
-		{"emblem", "admin.office", "emblem.title", secretary, func(s *Screen) view { return emblem.New(s.host, s.services.Emblem, s.links.PickEmblem) }},
+		{
+			"office",
+			"admin.office",
+			"admin.office_names",
+			administrator,
+			func(s *Screen) view { return s.units.Office(s.room.EditRoomName) },
+		},
+		{
+			"emblem",
+			"admin.office",
+			"emblem.title",
+			secretary,
+			func(s *Screen) view { return emblem.New(s.host, s.services.Emblem, s.links.PickEmblem) },
+		},
 		{"days-off", "admin.office", "days_off.title", secretary, func(s *Screen) view { return s.rules.DaysOff() }},
 		{"lists", "admin.office", "lists.title", secretary, func(s *Screen) view { return s.room.SuggestionLists() }},
 		{"people", "admin.people", "units.staff", administrator | secretary, func(s *Screen) view { return s.room.Roster() }},
@@ -70,18 +82,78 @@ func allTabs() tabList {
 		{"documents", "admin.documents", "issuer.title", administrator, func(s *Screen) view { return s.withRegister(s.units.Issuing()) }},
 		{"mail", "admin.mail", "", administrator, func(s *Screen) view { return serverstatus.Mail(s.host) }},
 		{"backups", "backups.title", "", administrator, func(s *Screen) view { return s.backupSection().View() }},
-		{"security", "security.title", "security.profile", administrator, func(s *Screen) view { return securityprofile.Profile(s.host, s.services.Security) }},
-		{"lan", "security.title", "handling.lan", administrator, func(s *Screen) view { return handling.Pages{Host: s.host}.IndependentLAN() }},
-		{"signatures", "security.title", "trust.title", administrator, func(s *Screen) view { return serverstatus.Trust(s.host, s.services.Server, s.links.PickTrustFiles) }},
-		{"erasures", "security.title", "erase.title", administrator | secretary, func(s *Screen) view { return erasefiles.New(s.host, s.services.Units) }},
-		{"devices", "server_status.devices", "admin.signed_in", administrator, func(s *Screen) view { return serverstatus.Devices(s.host, s.services.Server) }},
-		{"approvals", "server_status.devices", "security.approve", administrator, func(s *Screen) view { return securityprofile.Approvals(s.host, s.services.Security) }},
+		{
+			"security",
+			"security.title",
+			"security.profile",
+			administrator,
+			func(s *Screen) view { return securityprofile.Profile(s.host, s.services.Security) },
+		},
+		{
+			"lan",
+			"security.title",
+			"handling.lan",
+			administrator,
+			func(s *Screen) view { return handling.Pages{Host: s.host}.IndependentLAN() },
+		},
+		{
+			"signatures",
+			"security.title",
+			"trust.title",
+			administrator,
+			func(s *Screen) view { return serverstatus.Trust(s.host, s.services.Server, s.links.PickTrustFiles) },
+		},
+		{
+			"erasures",
+			"security.title",
+			"erase.title",
+			administrator | secretary,
+			func(s *Screen) view { return erasefiles.New(s.host, s.services.Units) },
+		},
+		{
+			"devices",
+			"server_status.devices",
+			"admin.signed_in",
+			administrator,
+			func(s *Screen) view { return serverstatus.Devices(s.host, s.services.Server) },
+		},
+		{
+			"approvals",
+			"server_status.devices",
+			"security.approve",
+			administrator,
+			func(s *Screen) view { return securityprofile.Approvals(s.host, s.services.Security) },
+		},
 		{"log", "admin.log", "audit.title", administrator | auditor, func(s *Screen) view { return s.auditLog(auditlog.Filter{}) }},
 		{"errors", "admin.log", "server_status.log", administrator, func(s *Screen) view { return serverstatus.Log(s.host) }},
-		{"connections", "admin.connections", "integrations.accounts", administrator, func(s *Screen) view { return s.integrations().Accounts() }},
-		{"webhooks", "admin.connections", "integrations.webhooks", administrator, func(s *Screen) view { return s.integrations().Webhooks() }},
-		{"identity", "admin.connections", "identity.title", administrator, func(s *Screen) view { return identity.New(s.host).Providers() }},
-		{"directory", "admin.connections", "identity.accounts", administrator, func(s *Screen) view { return identity.New(s.host).Accounts() }},
+		{
+			"connections",
+			"admin.connections",
+			"integrations.accounts",
+			administrator,
+			func(s *Screen) view { return s.integrations().Accounts() },
+		},
+		{
+			"webhooks",
+			"admin.connections",
+			"integrations.webhooks",
+			administrator,
+			func(s *Screen) view { return s.integrations().Webhooks() },
+		},
+		{
+			"identity",
+			"admin.connections",
+			"identity.title",
+			administrator,
+			func(s *Screen) view { return identity.New(s.host).Providers() },
+		},
+		{
+			"directory",
+			"admin.connections",
+			"identity.accounts",
+			administrator,
+			func(s *Screen) view { return identity.New(s.host).Accounts() },
+		},
 	}
 }
 
@@ -151,7 +223,10 @@ func Sections(v agenda.MeetingsView) (out []shell.Section) {
 }
 
 func (s *Screen) backupSection() *serverstatus.Backups {
-	return &serverstatus.Backups{Host: s.host, HasUnstoredKey: func() bool { return s.services.Agenda.Meetings().Maintenance.RecoverySheet }}
+	return &serverstatus.Backups{
+		Host:           s.host,
+		HasUnstoredKey: func() bool { return s.services.Agenda.Meetings().Maintenance.RecoverySheet },
+	}
 }
 
 func (s *Screen) auditLog(filter auditlog.Filter) *section.View {

@@ -89,8 +89,18 @@ type screen struct {
 
 // New creates the section and requests the newest records. Without isAuditor, it offers only the sign-ins.
 func New(h *pane.Host, service Service, isAuditor bool, first Filter) *section.View {
-	s := &screen{host: h, service: service, topics: signInTopics, person: first.Person, name: first.Name, file: first.File,
-		search: input.NewTextField("", ""), table: table.New(table.Column{}), controls: pane.NewComponent(), below: pane.NewComponent()}
+	s := &screen{
+		host:     h,
+		service:  service,
+		topics:   signInTopics,
+		person:   first.Person,
+		name:     first.Name,
+		file:     first.File,
+		search:   input.NewTextField("", ""),
+		table:    table.New(table.Column{}),
+		controls: pane.NewComponent(),
+		below:    pane.NewComponent(),
+	}
 	if isAuditor {
 		s.topics = auditorTopics
 	}
@@ -119,8 +129,11 @@ func (s *screen) Refresh() {
 
 func (s *screen) actions() (a section.Actions) {
 	if n := s.log.Value.Alerts; n > 0 {
-		a.Next = widget.MenuItem{Icon: icons.TriangleAlert, Label: i18n.T("audit.alerts", i18n.FormatNumber(n)),
-			Run: func() { s.showOnly(slices.Index(s.topics, alerts), "", "") }}
+		a.Next = widget.MenuItem{
+			Icon:  icons.TriangleAlert,
+			Label: i18n.T("audit.alerts", i18n.FormatNumber(n)),
+			Run:   func() { s.showOnly(slices.Index(s.topics, alerts), "", "") },
+		}
 	}
 	if s.host.Save != nil {
 		a.Buttons = append(a.Buttons, section.Action("sign_ins.save", icons.Download, s.export))
@@ -130,7 +143,11 @@ func (s *screen) actions() (a section.Actions) {
 
 func (s *screen) query() protocol.Request[protocol.AuditLog] {
 	t := s.topics[s.topic]
-	q := protocol.ReadAuditLog.At().Query("person", s.person).Query("category", t.categories).Query("text", i18n.Join(" ", s.file, s.text)).Flag("refused", t.onlyRefused)
+	q := protocol.ReadAuditLog.At().
+		Query("person", s.person).
+		Query("category", t.categories).
+		Query("text", i18n.Join(" ", s.file, s.text)).
+		Flag("refused", t.onlyRefused)
 	return q.Query("from", deskui.FirstOfLastDays(s.host.Now(), periods[s.period].days))
 }
 
@@ -198,9 +215,18 @@ func (s *screen) buildControls() fyne.CanvasObject {
 		people = append(people, input.MenuOption{Label: cmp.Or(s.name, s.person)})
 	}
 	return widget.WithPadding(10, 8, widget.Row(8, 0, s.search, section.Button("audit.search", icons.Search, s.reload),
-		input.NewDropDown("", topics, s.topic, func(i int) { s.topic = i; s.reload() }),
-		input.NewDropDown("", people, slices.Index(ids, s.person), func(i int) { s.person = ids[i]; s.reload() }),
-		input.NewDropDown("", days, s.period, func(i int) { s.period = i; s.reload() })))
+		input.NewDropDown("", topics, s.topic, func(i int) {
+			s.topic = i
+			s.reload()
+		}),
+		input.NewDropDown("", people, slices.Index(ids, s.person), func(i int) {
+			s.person = ids[i]
+			s.reload()
+		}),
+		input.NewDropDown("", days, s.period, func(i int) {
+			s.period = i
+			s.reload()
+		})))
 }
 
 // fillTable sets the rows, and returns what follows them.
@@ -261,8 +287,11 @@ func recordRow(r protocol.AuditRecord) table.Row {
 		what.Color = theme.NegativeColor
 		what.Icon = icons.TriangleAlert
 	}
-	return table.Row{ID: strconv.FormatInt(r.ID, 10), Cells: []table.Cell{{Text: datefmt.TimeWithSeconds(at) + " " + datefmt.Date(at)}, {Text: actorName(r)}, what,
-		{Text: i18n.JoinWithDots(object, detail)}, {Text: r.Address, Color: theme.SecondaryTextColor}}}
+	return table.Row{
+		ID: strconv.FormatInt(r.ID, 10),
+		Cells: []table.Cell{{Text: datefmt.TimeWithSeconds(at) + " " + datefmt.Date(at)}, {Text: actorName(r)}, what,
+			{Text: i18n.JoinWithDots(object, detail)}, {Text: r.Address, Color: theme.SecondaryTextColor}},
+	}
 }
 
 func actorName(r protocol.AuditRecord) string {
@@ -302,9 +331,29 @@ func (s *screen) openRecord(id string) {
 		}).WithIcon(item.Icon))
 	}
 	action, object, detail := r.Describe(i18n.T)
-	facts := section.Facts("sign_ins.when", i18n.FormatLogTime(r.At), "audit.column.device_time", i18n.FormatLogTime(r.DeviceTime),
-		"sign_ins.name", actorName(r), "audit.column.action", action, "audit.column.object", object, "audit.column.detail", detail, "sign_ins.by", r.By,
-		"audit.column.address", i18n.JoinWithDots(r.Address, r.DescribeOrigin(i18n.T)), "sign_ins.device", i18n.JoinWithDots(r.Device.Name, r.Device.ID),
-		"audit.column.object_id", r.Object, "sign_ins.head", r.Hash)
+	facts := section.Facts(
+		"sign_ins.when",
+		i18n.FormatLogTime(r.At),
+		"audit.column.device_time",
+		i18n.FormatLogTime(r.DeviceTime),
+		"sign_ins.name",
+		actorName(r),
+		"audit.column.action",
+		action,
+		"audit.column.object",
+		object,
+		"audit.column.detail",
+		detail,
+		"sign_ins.by",
+		r.By,
+		"audit.column.address",
+		i18n.JoinWithDots(r.Address, r.DescribeOrigin(i18n.T)),
+		"sign_ins.device",
+		i18n.JoinWithDots(r.Device.Name, r.Device.ID),
+		"audit.column.object_id",
+		r.Object,
+		"sign_ins.head",
+		r.Hash,
+	)
 	s.host.Stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("audit.record", id), s.host.Back, nil, buttons, facts), IsPanel: true})
 }

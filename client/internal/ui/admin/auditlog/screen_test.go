@@ -36,14 +36,59 @@ var sampleHash = strings.Repeat("9f86d081", 8)
 func sampleLog() protocol.AuditLog {
 	at := time.Date(2026, 12, 18, 0, 41, 7, 0, time.UTC)
 	tablet := protocol.Device{ID: "a", Name: "Máy tính bảng 12"}
-	return protocol.AuditLog{Next: 4, RetentionDays: 365, Alerts: 1, Forwarding: &protocol.AuditForwarding{Server: "siem.example.vn:6514"}, Records: []protocol.AuditRecord{
-		{ID: 8, At: at, What: protocol.AuditOpened, Category: protocol.AuditDocuments, Name: "Lê Thu Hà", Device: tablet, Address: "192.168.1.20", Hash: sampleHash,
-			Object: sampleHash, Title: "Tờ trình dự toán ngân sách.pdf", Detail: "Phiên họp thường kỳ tháng 12", DeviceTime: at.Add(-10 * time.Hour)},
-		{ID: 7, At: at, What: protocol.AuditBulkDownload, Category: protocol.AuditAlerts, Name: "Lê Thu Hà", Device: tablet, Address: "192.168.1.20", Detail: "30"},
-		{ID: 6, At: at, What: protocol.AuditRightGranted, Category: protocol.AuditRights, Name: "Trần Thu Vân", Address: "192.168.1.5", Object: "ha", Title: "Lê Thu Hà", Detail: "auditor"},
-		{ID: 5, At: at, What: protocol.SignInRefused, Code: "wrong_pin", Times: 4, Address: "203.0.113.9"},
-		{ID: 4, At: at, What: protocol.AuditSettingChanged, Category: protocol.AuditSettings, Name: "Trần Thu Vân", Address: "192.168.1.5", Object: "PUT /v1/mail"},
-	}}
+	return protocol.AuditLog{
+		Next:          4,
+		RetentionDays: 365,
+		Alerts:        1,
+		Forwarding:    &protocol.AuditForwarding{Server: "siem.example.vn:6514"},
+		Records: []protocol.AuditRecord{
+			{
+				ID:         8,
+				At:         at,
+				What:       protocol.AuditOpened,
+				Category:   protocol.AuditDocuments,
+				Name:       "Lê Thu Hà",
+				Device:     tablet,
+				Address:    "192.168.1.20",
+				Hash:       sampleHash,
+				Object:     sampleHash,
+				Title:      "Tờ trình dự toán ngân sách.pdf",
+				Detail:     "Phiên họp thường kỳ tháng 12",
+				DeviceTime: at.Add(-10 * time.Hour),
+			},
+			{
+				ID:       7,
+				At:       at,
+				What:     protocol.AuditBulkDownload,
+				Category: protocol.AuditAlerts,
+				Name:     "Lê Thu Hà",
+				Device:   tablet,
+				Address:  "192.168.1.20",
+				Detail:   "30",
+			},
+			{
+				ID:       6,
+				At:       at,
+				What:     protocol.AuditRightGranted,
+				Category: protocol.AuditRights,
+				Name:     "Trần Thu Vân",
+				Address:  "192.168.1.5",
+				Object:   "ha",
+				Title:    "Lê Thu Hà",
+				Detail:   "auditor",
+			},
+			{ID: 5, At: at, What: protocol.SignInRefused, Code: "wrong_pin", Times: 4, Address: "203.0.113.9"},
+			{
+				ID:       4,
+				At:       at,
+				What:     protocol.AuditSettingChanged,
+				Category: protocol.AuditSettings,
+				Name:     "Trần Thu Vân",
+				Address:  "192.168.1.5",
+				Object:   "PUT /v1/mail",
+			},
+		},
+	}
 }
 
 func showList(b harness) { b.Fake.Requests[len(b.Fake.Requests)-1].Respond(sampleLog(), nil) }
@@ -76,7 +121,9 @@ func TestFiltersApplyToPagesAndExport(t *testing.T) {
 		b.PressButton(i18n.T("sign_ins.more"))
 		b.PressButton(i18n.T("sign_ins.save"))
 		f.Requests[6].Respond(protocol.File{Data: []byte("table")}, nil)
-		if f.Requests[5].Call != want.Number("before", 4).Call || f.Requests[6].Call != want.AsCSV().Call || f.SavedFile != i18n.T("audit.file")+": table" {
+		if f.Requests[5].Call != want.Number("before", 4).Call ||
+			f.Requests[6].Call != want.AsCSV().Call ||
+			f.SavedFile != i18n.T("audit.file")+": table" {
 			t.Errorf("next page = %v, export = %v, saved %q", f.Requests[5], f.Requests[6], f.SavedFile)
 		}
 	})
@@ -106,7 +153,11 @@ func TestScrollingReachesTheEndOfALongLog(t *testing.T) {
 			}
 			var page protocol.AuditLog
 			for ; len(page.Records) < pageSize; next-- {
-				page.Records = append(page.Records, protocol.AuditRecord{ID: int64(next), What: protocol.AuditOpened, Title: fmt.Sprint("tệp ", next, ".pdf")})
+				page.Records = append(page.Records, protocol.AuditRecord{
+					ID:    int64(next),
+					What:  protocol.AuditOpened,
+					Title: fmt.Sprint("tệp ", next, ".pdf"),
+				})
 			}
 			if next > 0 {
 				page.Next = int64(next + 1)

@@ -31,16 +31,23 @@ func TestScreenshots(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, emblem := range map[string][]byte{"none": nil, "chosen": square.Bytes()} {
-		uitest.AssertScreenshot(t, name, i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(1024, 768), func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			uitest.App(o)
-			host := pane.NewHost(nil, &uitest.FakeDraftStore{}, func() {})
-			t.Cleanup(host.Close)
-			host.Stack = pane.NewStack(widget.Column(0))
-			w := test.NewTempWindow(t, host.Stack.Object())
-			w.SetPadded(false)
-			w.Resize(size)
-			New(host, fakeService{emblem}, nil).Push(host, i18n.T("emblem.title"))
-			return w.Canvas()
-		})
+		uitest.AssertScreenshot(
+			t,
+			name,
+			i18n.Vietnamese,
+			theme.Options{Mode: theme.Light},
+			fyne.NewSize(1024, 768),
+			func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+				uitest.App(o)
+				host := pane.NewHost(nil, &uitest.FakeDraftStore{}, func() {})
+				t.Cleanup(host.Close)
+				host.Stack = pane.NewStack(widget.Column(0))
+				w := test.NewTempWindow(t, host.Stack.Object())
+				w.SetPadded(false)
+				w.Resize(size)
+				New(host, fakeService{emblem}, nil).Push(host, i18n.T("emblem.title"))
+				return w.Canvas()
+			},
+		)
 	}
 }

@@ -102,12 +102,23 @@ func (p *pages) find(hash string) (protocol.Erasure, bool) {
 
 // openErasure shows one erasure. The page closes if its request is withdrawn.
 func (p *pages) openErasure(hash string) {
-	p.host.PushPanel(func() (any, bool) { _, ok := p.find(hash); return p.all.Revision, ok }, func() fyne.CanvasObject {
+	p.host.PushPanel(func() (any, bool) {
+		_, ok := p.find(hash)
+		return p.all.Revision, ok
+	}, func() fyne.CanvasObject {
 		e, _ := p.find(hash)
-		objects := []fyne.CanvasObject{widget.NewText(fileName(e), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, widget.NewChip(display.ErasureState(e))),
-			widget.NewText(e.Reason, widget.StyleBody), section.Note(p.requestedBy(e))}
+		objects := []fyne.CanvasObject{
+			widget.NewText(fileName(e), widget.StyleHeading),
+			widget.NewWrappingRow(theme.Gap, widget.NewChip(display.ErasureState(e))),
+			widget.NewText(e.Reason, widget.StyleBody),
+			section.Note(p.requestedBy(e)),
+		}
 		if e.State == protocol.ErasureWaiting {
-			return p.layout(i18n.T("erase.title"), p.reviewButtons(e), append(append(objects, placesWarning(e.Places)...), section.Note(i18n.T("erase.waiting_help")))...)
+			return p.layout(
+				i18n.T("erase.title"),
+				p.reviewButtons(e),
+				append(append(objects, placesWarning(e.Places)...), section.Note(i18n.T("erase.waiting_help")))...,
+			)
 		}
 		if e.ApprovedBy != "" {
 			objects = append(objects, section.Note(i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))))
@@ -118,7 +129,9 @@ func (p *pages) openErasure(hash string) {
 		var buttons []fyne.CanvasObject
 		if e.MayAllowUpload {
 			buttons = append(buttons, widget.NewButton(i18n.T("erase.allow"), widget.ButtonTinted, func() {
-				p.host.Confirm(display.ConfirmNewUpload(fileName(e)), func() { p.all.Load(p.host, protocol.AllowErasedUpload.At(e.Hash), nil) })
+				p.host.Confirm(display.ConfirmNewUpload(fileName(e)), func() {
+					p.all.Load(p.host, protocol.AllowErasedUpload.At(e.Hash), nil)
+				})
 			}))
 		}
 		return p.layout(i18n.T("erase.title"), buttons, append(objects, p.backupSection(e)...)...)
@@ -131,11 +144,19 @@ func (p *pages) reviewButtons(e protocol.Erasure) (buttons []fyne.CanvasObject) 
 			p.confirm(fileName(e), func() { p.all.Load(p.host, protocol.ApproveErasure.At(e.Hash), nil) })
 		}).WithIcon(icons.Trash2))
 	}
-	return append(buttons, widget.NewButton(i18n.T("erase.withdraw"), widget.ButtonTinted, func() { p.all.Load(p.host, protocol.WithdrawErasure.At(e.Hash), nil) }))
+	return append(buttons, widget.NewButton(i18n.T("erase.withdraw"), widget.ButtonTinted, func() {
+		p.all.Load(p.host, protocol.WithdrawErasure.At(e.Hash), nil)
+	}))
 }
 
 func (p *pages) confirm(name string, onYes func()) {
-	p.host.Confirm(widget.Confirmation{Title: i18n.T("erase.ask", name), HelpText: i18n.T("erase.ask_help"), YesLabel: i18n.T("erase.yes"), NoLabel: i18n.T("common.cancel"), Destructive: true}, onYes)
+	p.host.Confirm(widget.Confirmation{
+		Title:       i18n.T("erase.ask", name),
+		HelpText:    i18n.T("erase.ask_help"),
+		YesLabel:    i18n.T("erase.yes"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, onYes)
 }
 
 func (p *pages) backupSection(e protocol.Erasure) []fyne.CanvasObject {
@@ -147,7 +168,11 @@ func (p *pages) backupSection(e protocol.Erasure) []fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("erase.backups_none"), widget.StyleBody))
 	}
 	for _, b := range e.Backups {
-		objects = append(objects, widget.Column(0, widget.NewText(i18n.FormatTimeRange(b.Created, time.Time{}), widget.StyleBody), section.Note(b.Name)))
+		objects = append(objects, widget.Column(
+			0,
+			widget.NewText(i18n.FormatTimeRange(b.Created, time.Time{}), widget.StyleBody),
+			section.Note(b.Name),
+		))
 	}
 	return append(objects, section.Note(i18n.T("erase.backups_help")))
 }
@@ -224,6 +249,13 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 		label = i18n.T("erase.send_request")
 		help = i18n.T("erase.waiting_help")
 	}
-	objects := append([]fyne.CanvasObject{widget.NewText(file.Name, widget.StyleHeading), section.Note(describeFile(file))}, placesWarning(file.Places)...)
-	f.Open(i18n.T("erase.title"), label, append(objects, reason.Field, widget.NewBanner(widget.BannerError, help, "", nil), section.Note(i18n.T("erase.kept")))...)
+	objects := append([]fyne.CanvasObject{
+		widget.NewText(file.Name, widget.StyleHeading),
+		section.Note(describeFile(file)),
+	}, placesWarning(file.Places)...)
+	f.Open(
+		i18n.T("erase.title"),
+		label,
+		append(objects, reason.Field, widget.NewBanner(widget.BannerError, help, "", nil), section.Note(i18n.T("erase.kept")))...,
+	)
 }

@@ -20,7 +20,13 @@ import (
 
 type harness = desktest.Harness[*section.View]
 
-var sampleFile = protocol.ErasableFile{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: desktest.SampleMeetingStartTime, Meetings: []string{"Phiên họp thường kỳ tháng 11"}, Places: 2}
+var sampleFile = protocol.ErasableFile{
+	Hash:     "new",
+	Name:     "Bảng lương tháng 11.xlsx",
+	At:       desktest.SampleMeetingStartTime,
+	Meetings: []string{"Phiên họp thường kỳ tháng 11"},
+	Places:   2,
+}
 
 var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View, *pane.Host) {
 	at := desktest.SampleMeetingStartTime
@@ -30,9 +36,28 @@ var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View,
 	f.ErasableFiles.Files = []protocol.ErasableFile{sampleFile}
 	f.Erasures = protocol.Erasures{BackupsListed: true, Erasures: []protocol.Erasure{
 		{Hash: "theirs", Reason: "Tệp có thông tin cá nhân", Places: 3, State: protocol.ErasureWaiting, RequestedBy: "ha", RequestedAt: at},
-		{Hash: "mine", Name: "Dự thảo.docx", Reason: "Tải nhầm", Places: 1, State: protocol.ErasureWaiting, RequestedBy: "lan", RequestedAt: at},
-		{Hash: "done", Name: "Hồ sơ cán bộ.pdf", Reason: "Tải nhầm", State: protocol.ErasureErased, RequestedBy: "lan", ApprovedBy: "ha", RequestedAt: at,
-			Backups: []protocol.Backup{{Name: "room-4tq/20261124-013000.json", Created: at.Add(-time.Hour)}, {Name: "room-4tq/20261123-013000.json", Created: at.AddDate(0, 0, -1)}}},
+		{
+			Hash:        "mine",
+			Name:        "Dự thảo.docx",
+			Reason:      "Tải nhầm",
+			Places:      1,
+			State:       protocol.ErasureWaiting,
+			RequestedBy: "lan",
+			RequestedAt: at,
+		},
+		{
+			Hash:        "done",
+			Name:        "Hồ sơ cán bộ.pdf",
+			Reason:      "Tải nhầm",
+			State:       protocol.ErasureErased,
+			RequestedBy: "lan",
+			ApprovedBy:  "ha",
+			RequestedAt: at,
+			Backups: []protocol.Backup{
+				{Name: "room-4tq/20261124-013000.json", Created: at.Add(-time.Hour)},
+				{Name: "room-4tq/20261123-013000.json", Created: at.AddDate(0, 0, -1)},
+			},
+		},
 	}}
 	view := New(h, f)
 	view.Push(h, i18n.T("erase.title"))
@@ -97,8 +122,16 @@ func TestScreenshots(t *testing.T) {
 	phone := desktest.PhoneWindowSize
 	vi := i18n.Vietnamese
 	suite.TakeScreenshot(t, "erase-list", fake, small, vi, desktest.LightTheme, nil)
-	suite.TakeScreenshot(t, "erase-choose-phone", fake, phone, vi, desktest.LightTheme, func(b harness) { uitest.TapText(b.Canvas, i18n.T("erase.choose")) })
-	suite.TakeScreenshot(t, "erase-form", fake, small, vi, desktest.LightTheme, func(b harness) { (&pages{host: b.Host}).openForm(sampleFile) })
-	suite.TakeScreenshot(t, "erase-backups-phone-dark", fake, phone, vi, desktest.DarkTheme, func(b harness) { b.UI.Register.Table.OnActivated("done") })
-	suite.TakeScreenshot(t, "erase-waiting-en-200", fake, small, i18n.English, desktest.LargeTextTheme, func(b harness) { b.UI.Register.Table.OnActivated("theirs") })
+	suite.TakeScreenshot(t, "erase-choose-phone", fake, phone, vi, desktest.LightTheme, func(b harness) {
+		uitest.TapText(b.Canvas, i18n.T("erase.choose"))
+	})
+	suite.TakeScreenshot(t, "erase-form", fake, small, vi, desktest.LightTheme, func(b harness) {
+		(&pages{host: b.Host}).openForm(sampleFile)
+	})
+	suite.TakeScreenshot(t, "erase-backups-phone-dark", fake, phone, vi, desktest.DarkTheme, func(b harness) {
+		b.UI.Register.Table.OnActivated("done")
+	})
+	suite.TakeScreenshot(t, "erase-waiting-en-200", fake, small, i18n.English, desktest.LargeTextTheme, func(b harness) {
+		b.UI.Register.Table.OnActivated("theirs")
+	})
 }

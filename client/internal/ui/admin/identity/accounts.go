@@ -45,9 +45,16 @@ func (p *Pages) Accounts() *section.View {
 }
 
 func (p *Pages) list() section.Listing {
-	l := section.Listing{Empty: widget.EmptyState(icons.Users, i18n.T("identity.no_accounts"), i18n.T("identity.accounts_help"), nil), Columns: []table.Column{
-		section.Whole("desk.column_name", 180, 1), section.Column("identity.login", 130, 0), section.Column("desk.person_position", 140, 1),
-		section.Filter("desk.person_unit", 160, 2), section.Filter("schedule.state", 190, 0)}}
+	l := section.Listing{
+		Empty: widget.EmptyState(icons.Users, i18n.T("identity.no_accounts"), i18n.T("identity.accounts_help"), nil),
+		Columns: []table.Column{
+			section.Whole("desk.column_name", 180, 1),
+			section.Column("identity.login", 130, 0),
+			section.Column("desk.person_position", 140, 1),
+			section.Filter("desk.person_unit", 160, 2),
+			section.Filter("schedule.state", 190, 0),
+		},
+	}
 	for _, a := range p.state.Value.Accounts {
 		l.Rows = append(l.Rows, table.Row{ID: a.ID, Cells: []table.Cell{{Text: a.Name, SortKey: text.NameSortKey(a.Name)}, {Text: a.Login},
 			{Text: a.Position}, {Text: strings.Join(a.UnitPath, " > ")}, stateCell(a)}})
@@ -56,18 +63,26 @@ func (p *Pages) list() section.Listing {
 }
 
 func (p *Pages) confirmAdding(links []protocol.IdentityLink) {
-	p.host.Confirm(widget.Confirmation{Title: i18n.T("identity.add_all_ask", i18n.FormatNumber(len(links))), HelpText: i18n.T("identity.add_help"),
-		YesLabel: i18n.T("identity.add_yes"), NoLabel: i18n.T("common.cancel")}, func() { p.changeLinks(links...) })
+	p.host.Confirm(widget.Confirmation{
+		Title:    i18n.T("identity.add_all_ask", i18n.FormatNumber(len(links))),
+		HelpText: i18n.T("identity.add_help"),
+		YesLabel: i18n.T("identity.add_yes"),
+		NoLabel:  i18n.T("common.cancel"),
+	}, func() { p.changeLinks(links...) })
 }
 
 // changeLinks sends the changes in batches, and stops at the first error.
 func (p *Pages) changeLinks(links ...protocol.IdentityLink) {
 	if n := min(len(links), protocol.MaxIdentityLinks); n > 0 {
-		p.state.Load(p.host, protocol.ChangeIdentityLinks.With(protocol.IdentityLinks{Links: links[:n]}), func(_ protocol.IdentityProvider, err error) {
-			if err == nil {
-				p.changeLinks(links[n:]...)
-			}
-		})
+		p.state.Load(
+			p.host,
+			protocol.ChangeIdentityLinks.With(protocol.IdentityLinks{Links: links[:n]}),
+			func(_ protocol.IdentityProvider, err error) {
+				if err == nil {
+					p.changeLinks(links[n:]...)
+				}
+			},
+		)
 	}
 }
 
@@ -87,7 +102,9 @@ func (p *Pages) openAccount(id string) {
 	find := func() int {
 		return slices.IndexFunc(p.state.Value.Accounts, func(a protocol.DirectoryAccount) bool { return a.ID == id })
 	}
-	p.host.PushPanel(func() (any, bool) { return p.state.Revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildAccount(p.state.Value.Accounts[find()]) })
+	p.host.PushPanel(func() (any, bool) { return p.state.Revision, find() >= 0 }, func() fyne.CanvasObject {
+		return p.buildAccount(p.state.Value.Accounts[find()])
+	})
 }
 
 func (p *Pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {
@@ -97,15 +114,25 @@ func (p *Pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {
 	}
 	switch {
 	case a.Person != "":
-		objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("identity.linked"), "", nil), section.Note(i18n.T("identity.unlink_help")),
-			section.Row(widget.NewButton(i18n.T("identity.unlink"), widget.ButtonDestructive, func() { p.changeLinks(protocol.IdentityLink{Person: a.Person}) })))
+		objects = append(objects,
+			widget.NewBanner(widget.BannerSuccess, i18n.T("identity.linked"), "", nil),
+			section.Note(i18n.T("identity.unlink_help")),
+			section.Row(widget.NewButton(i18n.T("identity.unlink"), widget.ButtonDestructive, func() {
+				p.changeLinks(protocol.IdentityLink{Person: a.Person})
+			})),
+		)
 	case !a.Disabled:
 		if a.HasNamesake {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("identity.namesake"), "", nil))
 		}
 		for _, c := range a.Candidates {
-			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("identity.candidate", i18n.JoinWithDots(c.Name, c.FullPosition())), widget.StyleBody),
-				section.Row(section.Button("identity.link", icons.Check, func() { p.changeLinks(protocol.IdentityLink{Account: a.ID, Person: c.ID}) })))
+			objects = append(objects,
+				widget.Divider(),
+				widget.NewText(i18n.T("identity.candidate", i18n.JoinWithDots(c.Name, c.FullPosition())), widget.StyleBody),
+				section.Row(section.Button("identity.link", icons.Check, func() {
+					p.changeLinks(protocol.IdentityLink{Account: a.ID, Person: c.ID})
+				})),
+			)
 		}
 		objects = append(objects, widget.Divider(), section.Note(i18n.T("identity.add_help")),
 			section.Row(section.Button("identity.add", icons.Plus, func() {

@@ -55,11 +55,23 @@ func (p *Pages) openLDAPForm() {
 	group := field{f.AddInput(i18n.T("identity.ldap_group"), "", old.Group, false, protocol.MaxIdentitySetting), "identity.bad_dn"}
 	f.Save = func() error {
 		in := p.state.Value.Settings
-		in.LDAP = protocol.LDAPSettings{URL: address.Value(), User: user.Value(), Password: password.Field.Text(), BaseDN: base.Value(), Group: group.Value()}
+		in.LDAP = protocol.LDAPSettings{
+			URL:      address.Value(),
+			User:     user.Value(),
+			Password: password.Field.Text(),
+			BaseDN:   base.Value(),
+			Group:    group.Value(),
+		}
 		if in.LDAP.URL == old.URL {
 			in.LDAP.Certificate = old.Certificate
 		}
-		p.submit(f, in, map[string]field{"ldap.url": address, "ldap.user": user, "ldap.password": password, "ldap.base_dn": base, "ldap.group": group})
+		p.submit(f, in, map[string]field{
+			"ldap.url":      address,
+			"ldap.user":     user,
+			"ldap.password": password,
+			"ldap.base_dn":  base,
+			"ldap.group":    group,
+		})
 		return nil
 	}
 	f.Open(i18n.T("identity.ldap"), i18n.T("common.save"), address.Field, user.Field, password.Field, base.Field, group.Field)
@@ -78,15 +90,36 @@ func (p *Pages) openOIDCForm() {
 	f.NonTextControlValues = func() any { return [2]bool{options.Selected[0], options.Selected[1]} }
 	f.Save = func() error {
 		in := p.state.Value.Settings
-		in.OIDC = protocol.OIDCSettings{Issuer: issuer.Value(), ClientID: client.Value(), ClientSecret: secret.Field.Text(), RoomURL: room.Value(),
-			TrustEmail: options.Selected[0], OfflineAccess: options.Selected[1]}
+		in.OIDC = protocol.OIDCSettings{
+			Issuer:        issuer.Value(),
+			ClientID:      client.Value(),
+			ClientSecret:  secret.Field.Text(),
+			RoomURL:       room.Value(),
+			TrustEmail:    options.Selected[0],
+			OfflineAccess: options.Selected[1],
+		}
 		if in.OIDC.Issuer == old.Issuer {
 			in.OIDC.Certificate = old.Certificate
 		}
-		p.submit(f, in, map[string]field{"oidc.issuer": issuer, "oidc.client_id": client, "oidc.client_secret": secret, "oidc.room_url": room})
+		p.submit(f, in, map[string]field{
+			"oidc.issuer":        issuer,
+			"oidc.client_id":     client,
+			"oidc.client_secret": secret,
+			"oidc.room_url":      room,
+		})
 		return nil
 	}
-	f.Open(i18n.T("identity.oidc"), i18n.T("common.save"), issuer.Field, client.Field, secret.Field, room.Field,
-		section.Note(i18n.T("identity.oidc_redirect", protocol.OIDCCallbackPath)), section.Row(options.Buttons[0]), section.Note(i18n.T("identity.oidc_trust_help")),
-		section.Row(options.Buttons[1]), section.Note(i18n.T("identity.oidc_offline_help")))
+	f.Open(
+		i18n.T("identity.oidc"),
+		i18n.T("common.save"),
+		issuer.Field,
+		client.Field,
+		secret.Field,
+		room.Field,
+		section.Note(i18n.T("identity.oidc_redirect", protocol.OIDCCallbackPath)),
+		section.Row(options.Buttons[0]),
+		section.Note(i18n.T("identity.oidc_trust_help")),
+		section.Row(options.Buttons[1]),
+		section.Note(i18n.T("identity.oidc_offline_help")),
+	)
 }

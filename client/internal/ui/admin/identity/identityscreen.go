@@ -43,7 +43,9 @@ func (p *Pages) Providers() *section.View {
 	view := section.NewColumn(model, p.buildOverview)
 	view.Actions = func() (a section.Actions) {
 		if p.state.Value.Settings != (protocol.IdentitySettings{}) {
-			a.Buttons = append(a.Buttons, section.Action("server_status.check_again", icons.RefreshCw, func() { p.send(protocol.CheckIdentityProvider.At()) }))
+			a.Buttons = append(a.Buttons, section.Action("server_status.check_again", icons.RefreshCw, func() {
+				p.send(protocol.CheckIdentityProvider.At())
+			}))
 		}
 		return a
 	}
@@ -67,8 +69,24 @@ func (p *Pages) buildOverview() []fyne.CanvasObject {
 		return nil
 	}
 	now := p.state.Value.Settings
-	ldap := provider{"identity.ldap", "identity.ldap_help", now.LDAP.URL, p.state.Value.LDAPCheck, p.openLDAPForm, now, protocol.IdentitySettings{OIDC: now.OIDC}}
-	oidc := provider{"identity.oidc", "identity.oidc_help", now.OIDC.Issuer, p.state.Value.OIDCCheck, p.openOIDCForm, now, protocol.IdentitySettings{LDAP: now.LDAP}}
+	ldap := provider{
+		"identity.ldap",
+		"identity.ldap_help",
+		now.LDAP.URL,
+		p.state.Value.LDAPCheck,
+		p.openLDAPForm,
+		now,
+		protocol.IdentitySettings{OIDC: now.OIDC},
+	}
+	oidc := provider{
+		"identity.oidc",
+		"identity.oidc_help",
+		now.OIDC.Issuer,
+		p.state.Value.OIDCCheck,
+		p.openOIDCForm,
+		now,
+		protocol.IdentitySettings{LDAP: now.LDAP},
+	}
 	ldap.trusting.LDAP.Certificate = ldap.check.Certificate
 	oidc.trusting.OIDC.Certificate = oidc.check.Certificate
 	providers := slices.Concat(p.buildProvider(ldap), []fyne.CanvasObject{widget.Divider()}, p.buildProvider(oidc))
@@ -78,13 +96,20 @@ func (p *Pages) buildOverview() []fyne.CanvasObject {
 func (p *Pages) buildProvider(v provider) []fyne.CanvasObject {
 	about := widget.Column(0, widget.NewText(i18n.T(v.titleKey), widget.StyleBody), section.Note(i18n.T(v.helpKey)))
 	if v.address == "" {
-		return []fyne.CanvasObject{pane.WithSideColumn(about, widget.DialogButtons(section.Button("identity.set_up", icons.Plus, v.edit)), 300, 180)}
+		return []fyne.CanvasObject{
+			pane.WithSideColumn(about, widget.DialogButtons(section.Button("identity.set_up", icons.Plus, v.edit)), 300, 180),
+		}
 	}
 	out := []fyne.CanvasObject{about, widget.NewText(v.address, widget.StyleBody)}
 	switch key, known := textKeyByProblem[v.check.Problem]; {
 	case v.check.At.IsZero():
 	case v.check.Problem == "":
-		out = append(out, widget.NewBanner(widget.BannerSuccess, i18n.T("identity.works", datefmt.Time(v.check.At.In(workday.VietnamTimeZone))), "", nil))
+		out = append(out, widget.NewBanner(
+			widget.BannerSuccess,
+			i18n.T("identity.works", datefmt.Time(v.check.At.In(workday.VietnamTimeZone))),
+			"",
+			nil,
+		))
 	case v.check.Certificate != "":
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.T("identity.problem_untrusted"), "", nil),
 			widget.NewText(i18n.T("identity.trust_help", deskui.FormatFingerprint(v.check.Certificate)), widget.StyleBody),
@@ -95,8 +120,13 @@ func (p *Pages) buildProvider(v provider) []fyne.CanvasObject {
 		out = append(out, widget.NewBanner(widget.BannerError, v.check.Detail, "", nil))
 	}
 	turnOff := widget.NewButton(i18n.T("identity.turn_off"), widget.ButtonDestructive, func() {
-		p.host.Confirm(widget.Confirmation{Title: i18n.T("identity.turn_off_ask", i18n.T(v.titleKey)), HelpText: i18n.T("identity.turn_off_help"),
-			YesLabel: i18n.T("identity.turn_off"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() { p.send(protocol.SaveIdentitySettings.With(v.without)) })
+		p.host.Confirm(widget.Confirmation{
+			Title:       i18n.T("identity.turn_off_ask", i18n.T(v.titleKey)),
+			HelpText:    i18n.T("identity.turn_off_help"),
+			YesLabel:    i18n.T("identity.turn_off"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		}, func() { p.send(protocol.SaveIdentitySettings.With(v.without)) })
 	})
 	return append(out, section.Row(section.Button("common.edit", icons.Pencil, v.edit), turnOff))
 }

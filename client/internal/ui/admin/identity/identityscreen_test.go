@@ -26,10 +26,16 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 			LDAP: protocol.LDAPSettings{URL: "ldaps://dc1.hailam.gov.vn", User: "phonghop@hailam.gov.vn", BaseDN: "DC=hailam,DC=gov,DC=vn"},
 			OIDC: protocol.OIDCSettings{Issuer: "https://sso.hailam.gov.vn", ClientID: "phonghop", RoomURL: "https://hop.hailam.gov.vn"},
 		},
-		LDAPCheck: protocol.IdentityCheck{At: at}, OIDCCheck: protocol.IdentityCheck{At: at, Problem: protocol.IdentityUntrusted, Certificate: fingerprint},
+		LDAPCheck: protocol.IdentityCheck{At: at},
+		OIDCCheck: protocol.IdentityCheck{At: at, Problem: protocol.IdentityUntrusted, Certificate: fingerprint},
 		Accounts: []protocol.DirectoryAccount{
 			{ID: "new", Login: "duc.nv", Name: "Nguyễn Văn Đức", Position: "Trưởng phòng", UnitPath: []string{"Phòng Kinh tế"}},
-			{ID: "match", Login: "tuong.dk", Name: "Do Khac Tuong", Candidates: []roster.Person{{ID: "chair", Name: "Đỗ Khắc Tường", Position: "Chủ tịch"}}},
+			{
+				ID:         "match",
+				Login:      "tuong.dk",
+				Name:       "Do Khac Tuong",
+				Candidates: []roster.Person{{ID: "chair", Name: "Đỗ Khắc Tường", Position: "Chủ tịch"}},
+			},
 			{ID: "linked", Login: "van.tt", Name: "Trần Thu Vân", Person: "van"},
 			{ID: "off", Login: "toan.cb", Name: "Châu Bảo Toàn", Disabled: true},
 		},
@@ -78,7 +84,10 @@ func TestAddingAllSkipsPossibleMatchesAndDisabledAccounts(t *testing.T) {
 		respond(b, nil)
 		b.TapCard("Do Khac Tuong")
 		b.PressButton(i18n.T("identity.link"))
-		b.AssertCalls("POST /v1/identity-provider/links {Links:[{Account:new}]}", "POST /v1/identity-provider/links {Links:[{Account:match Person:chair}]}")
+		b.AssertCalls(
+			"POST /v1/identity-provider/links {Links:[{Account:new}]}",
+			"POST /v1/identity-provider/links {Links:[{Account:match Person:chair}]}",
+		)
 	})
 }
 
@@ -94,11 +103,17 @@ func TestManyAccountsAreAddedInBatches(t *testing.T) {
 }
 
 var openerByPage = map[string]func(harness){
-	"overview":  nil,
-	"ldap-form": func(b harness) { b.UI.state.Set(protocol.IdentityProvider{}); b.UI.openLDAPForm() },
-	"oidc-form": func(b harness) { b.UI.state.Set(protocol.IdentityProvider{}); b.UI.openOIDCForm() },
-	"accounts":  func(b harness) { b.UI.Accounts().Push(b.Host, i18n.T("identity.accounts")) },
-	"account":   func(b harness) { b.UI.openAccount("match") },
+	"overview": nil,
+	"ldap-form": func(b harness) {
+		b.UI.state.Set(protocol.IdentityProvider{})
+		b.UI.openLDAPForm()
+	},
+	"oidc-form": func(b harness) {
+		b.UI.state.Set(protocol.IdentityProvider{})
+		b.UI.openOIDCForm()
+	},
+	"accounts": func(b harness) { b.UI.Accounts().Push(b.Host, i18n.T("identity.accounts")) },
+	"account":  func(b harness) { b.UI.openAccount("match") },
 }
 
 func TestPagesFitPhone(t *testing.T) { suite.AssertFitsPhone(t, openerByPage) }
@@ -109,6 +124,22 @@ func TestScreenshots(t *testing.T) {
 	for _, page := range []string{"overview", "accounts", "oidc-form"} {
 		suite.TakeScreenshot(t, "identity-"+page, fake, fyne.NewSize(1024, 768), i18n.Vietnamese, desktest.LightTheme, openerByPage[page])
 	}
-	suite.TakeScreenshot(t, "identity-account-phone-dark", fake, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.DarkTheme, openerByPage["account"])
-	suite.TakeScreenshot(t, "identity-ldap-form-en-200", fake, desktest.WideWindowSize, i18n.English, desktest.LargeTextTheme, openerByPage["ldap-form"])
+	suite.TakeScreenshot(
+		t,
+		"identity-account-phone-dark",
+		fake,
+		desktest.PhoneWindowSize,
+		i18n.Vietnamese,
+		desktest.DarkTheme,
+		openerByPage["account"],
+	)
+	suite.TakeScreenshot(
+		t,
+		"identity-ldap-form-en-200",
+		fake,
+		desktest.WideWindowSize,
+		i18n.English,
+		desktest.LargeTextTheme,
+		openerByPage["ldap-form"],
+	)
 }

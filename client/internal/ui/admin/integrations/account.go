@@ -23,21 +23,31 @@ const scopeKeyPrefix = "integrations.scope."
 // needsOwner reports whether an account may write, but its owner no longer may.
 func (p *Pages) needsOwner(a protocol.ServiceAccount) bool {
 	owner, _ := p.service.People().Person(roster.PersonID(a.Owner))
-	return !owner.Has(roster.Secretary) && (slices.Contains(a.Scopes, protocol.ScopeMeetingsWrite) || owner.ID == "" && slices.Contains(a.Scopes, protocol.ScopeDocumentsWrite))
+	return !owner.Has(roster.Secretary) &&
+		(slices.Contains(a.Scopes, protocol.ScopeMeetingsWrite) ||
+			owner.ID == "" && slices.Contains(a.Scopes, protocol.ScopeDocumentsWrite))
 }
 
 // Accounts returns the table of service accounts.
 func (p *Pages) Accounts() *section.View {
 	view := section.NewRemoteTable(&p.all, p.listAccounts, p.openAccount)
 	view.Actions = func() section.Actions {
-		return section.Actions{Next: section.Action("integrations.add_account", icons.Plus, func() { p.openAccountForm(protocol.ServiceAccount{}) })}
+		return section.Actions{
+			Next: section.Action("integrations.add_account", icons.Plus, func() { p.openAccountForm(protocol.ServiceAccount{}) }),
+		}
 	}
 	return view
 }
 
 func (p *Pages) listAccounts() section.Listing {
-	l := section.Listing{Columns: []table.Column{section.Column("integrations.name", 200, 1), section.Column("integrations.keys", 240, 1), section.Column("schedule.state", 230, 0)},
-		Empty: section.Note(i18n.T("integrations.accounts_help"))}
+	l := section.Listing{
+		Columns: []table.Column{
+			section.Column("integrations.name", 200, 1),
+			section.Column("integrations.keys", 240, 1),
+			section.Column("schedule.state", 230, 0),
+		},
+		Empty: section.Note(i18n.T("integrations.accounts_help")),
+	}
 	for _, a := range p.all.Value.Accounts {
 		use, problem := "", ""
 		if len(a.Keys) > 0 {
@@ -48,7 +58,10 @@ func (p *Pages) listAccounts() section.Listing {
 		} else if !slices.ContainsFunc(a.Keys, func(k protocol.APIKey) bool { return k.Revoked.IsZero() }) {
 			problem = i18n.T("integrations.no_key")
 		}
-		l.Rows = append(l.Rows, table.Row{ID: a.ID, Cells: []table.Cell{{Text: a.Name}, {Text: use}, table.ChipCell(problem, widget.ChipWaiting)}})
+		l.Rows = append(l.Rows, table.Row{
+			ID:    a.ID,
+			Cells: []table.Cell{{Text: a.Name}, {Text: use}, table.ChipCell(problem, widget.ChipWaiting)},
+		})
 	}
 	return l
 }
@@ -64,7 +77,9 @@ func (p *Pages) openAccount(id string) {
 	find := func() int {
 		return slices.IndexFunc(p.all.Value.Accounts, func(a protocol.ServiceAccount) bool { return a.ID == id })
 	}
-	p.host.PushPanel(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildAccount(p.all.Value.Accounts[find()]) })
+	p.host.PushPanel(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject {
+		return p.buildAccount(p.all.Value.Accounts[find()])
+	})
 }
 
 func (p *Pages) buildAccount(a protocol.ServiceAccount) fyne.CanvasObject {
@@ -87,21 +102,33 @@ func (p *Pages) buildAccount(a protocol.ServiceAccount) fyne.CanvasObject {
 		objects = append(objects, section.Note(i18n.T("integrations.no_key")))
 	}
 	objects = append(objects, section.Note(i18n.T("integrations.reference")))
-	return p.layout(i18n.T("integrations.account"), []fyne.CanvasObject{section.Button("integrations.issue_key", icons.KeyRound, func() { p.issueKey(a.ID) })}, objects...)
+	return p.layout(
+		i18n.T("integrations.account"),
+		[]fyne.CanvasObject{section.Button("integrations.issue_key", icons.KeyRound, func() { p.issueKey(a.ID) })},
+		objects...,
+	)
 }
 
 func (p *Pages) buildKey(account string, k protocol.APIKey) []fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: protocol.APIKeyPrefix + k.ID + "_…",
-		Subtitle: i18n.Join("\n", i18n.T("integrations.key_created", section.FormatTime(k.Created)), lastUse(k))}
+	data := widget.CardData{
+		Badge:    widget.Badge{Icon: icons.KeyRound},
+		Title:    protocol.APIKeyPrefix + k.ID + "_…",
+		Subtitle: i18n.Join("\n", i18n.T("integrations.key_created", section.FormatTime(k.Created)), lastUse(k)),
+	}
 	if !k.Revoked.IsZero() {
 		data.Badge.Icon = icons.X
 		data.Subtitle = i18n.Join("\n", i18n.T("integrations.key_revoked", section.FormatTime(k.Revoked)), lastUse(k))
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}
 	}
 	revoke := widget.NewButton(i18n.T("integrations.revoke"), widget.ButtonDestructive, func() {
-		p.confirm(i18n.T("integrations.revoke_ask", data.Title), i18n.T("integrations.revoke_help"), i18n.T("integrations.revoke_key"), func() {
-			p.send(protocol.RevokeAPIKey.At(account, k.ID), nil)
-		})
+		p.confirm(
+			i18n.T("integrations.revoke_ask", data.Title),
+			i18n.T("integrations.revoke_help"),
+			i18n.T("integrations.revoke_key"),
+			func() {
+				p.send(protocol.RevokeAPIKey.At(account, k.ID), nil)
+			},
+		)
 	})
 	return []fyne.CanvasObject{widget.NewCard(data, nil), section.Row(revoke)}
 }
@@ -132,5 +159,11 @@ func (p *Pages) openAccountForm(old protocol.ServiceAccount) {
 		})
 		return nil
 	}
-	f.Open(i18n.T("integrations.account"), i18n.T("common.save"), name.Field, scopes.column(i18n.T("integrations.scopes")), section.Note(i18n.T("integrations.scopes_help")))
+	f.Open(
+		i18n.T("integrations.account"),
+		i18n.T("common.save"),
+		name.Field,
+		scopes.column(i18n.T("integrations.scopes")),
+		section.Note(i18n.T("integrations.scopes_help")),
+	)
 }

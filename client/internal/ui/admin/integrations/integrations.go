@@ -77,7 +77,10 @@ func (p *Pages) showSecret(title, secret string) {
 	h := p.host
 	copied := false
 	h.PushPanel(func() (any, bool) { return copied, true }, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("integrations.secret_help"), "", nil), section.Heading(secret)}
+		objects := []fyne.CanvasObject{
+			widget.NewBanner(widget.BannerNotice, i18n.T("integrations.secret_help"), "", nil),
+			section.Heading(secret),
+		}
 		if copied {
 			objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("integrations.copied"), "", nil))
 		}
@@ -86,13 +89,24 @@ func (p *Pages) showSecret(title, secret string) {
 			copied = true
 			h.Refresh()
 		}).WithIcon(icons.Copy)
-		return pane.FormLayout(title, h.Back, section.Row(copySecret, widget.NewButton(i18n.T("common.done"), widget.ButtonTinted, h.Back)), objects...)
+		return pane.FormLayout(
+			title,
+			h.Back,
+			section.Row(copySecret, widget.NewButton(i18n.T("common.done"), widget.ButtonTinted, h.Back)),
+			objects...,
+		)
 	})
 }
 
 // confirm asks before a change that cannot be undone.
 func (p *Pages) confirm(title, help, yes string, onYes func()) {
-	p.host.Confirm(widget.Confirmation{Title: title, HelpText: help, YesLabel: yes, NoLabel: i18n.T("common.cancel"), Destructive: true}, onYes)
+	p.host.Confirm(widget.Confirmation{
+		Title:       title,
+		HelpText:    help,
+		YesLabel:    yes,
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, onYes)
 }
 
 // deleteButton returns a button that deletes what the page shows. The page then closes, because its model is gone.

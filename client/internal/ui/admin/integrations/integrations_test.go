@@ -28,12 +28,36 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 	f.Roster.People = append(slices.Clip(f.Roster.People), owner)
 	f.IntegrationList = protocol.Integrations{
 		Accounts: []protocol.ServiceAccount{
-			{ID: "a", Owner: "admin", ServiceAccountSettings: protocol.ServiceAccountSettings{Name: "Phần mềm quản lý văn bản", Scopes: []protocol.Scope{protocol.ScopeMeetingsRead, protocol.ScopeDocumentsRead, protocol.ScopeMeetingsWrite}},
-				Keys: []protocol.APIKey{{ID: "k3v7q2ma", Created: at.AddDate(0, -2, 0), LastUsed: at.Add(-time.Hour), Revoked: at}, {ID: "x5tb6wne", Created: at, LastUsed: at.Add(time.Hour)}}},
-			{ID: "b", Owner: "gone", ServiceAccountSettings: protocol.ServiceAccountSettings{Name: "Lịch công tác", Scopes: []protocol.Scope{protocol.ScopeMeetingsWrite}}},
+			{
+				ID:    "a",
+				Owner: "admin",
+				ServiceAccountSettings: protocol.ServiceAccountSettings{
+					Name:   "Phần mềm quản lý văn bản",
+					Scopes: []protocol.Scope{protocol.ScopeMeetingsRead, protocol.ScopeDocumentsRead, protocol.ScopeMeetingsWrite},
+				},
+				Keys: []protocol.APIKey{
+					{ID: "k3v7q2ma", Created: at.AddDate(0, -2, 0), LastUsed: at.Add(-time.Hour), Revoked: at},
+					{ID: "x5tb6wne", Created: at, LastUsed: at.Add(time.Hour)},
+				},
+			},
+			{
+				ID:    "b",
+				Owner: "gone",
+				ServiceAccountSettings: protocol.ServiceAccountSettings{
+					Name:   "Lịch công tác",
+					Scopes: []protocol.Scope{protocol.ScopeMeetingsWrite},
+				},
+			},
 		},
-		Webhooks: []protocol.Webhook{{ID: "w", WebhookSettings: protocol.WebhookSettings{URL: "https://qlvb.hailam.gov.vn/phong-hop/su-kien", Events: protocol.WebhookEventTypes()},
-			Pending: 2, LastAttempt: protocol.WebhookAttempt{At: at, Error: "HTTP 503 Service Unavailable"}}},
+		Webhooks: []protocol.Webhook{{
+			ID: "w",
+			WebhookSettings: protocol.WebhookSettings{
+				URL:    "https://qlvb.hailam.gov.vn/phong-hop/su-kien",
+				Events: protocol.WebhookEventTypes(),
+			},
+			Pending:     2,
+			LastAttempt: protocol.WebhookAttempt{At: at, Error: "HTTP 503 Service Unavailable"},
+		}},
 	}
 	h := desktest.NewHost(f)
 	p := New(h, f, nil)
@@ -170,7 +194,31 @@ func TestScreenshots(t *testing.T) {
 	for _, page := range []string{"list", "account", "account-form"} {
 		suite.TakeScreenshot(t, "integrations-"+page, fake, small, i18n.Vietnamese, desktest.LightTheme, openerByPage[page])
 	}
-	suite.TakeScreenshot(t, "integrations-key-phone-dark", fake, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.DarkTheme, openerByPage["key"])
-	suite.TakeScreenshot(t, "integrations-webhook-phone", fake, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, openerByPage["webhook"])
-	suite.TakeScreenshot(t, "integrations-webhook-en-200", fake, desktest.WideWindowSize, i18n.English, desktest.LargeTextTheme, openerByPage["webhook"])
+	suite.TakeScreenshot(
+		t,
+		"integrations-key-phone-dark",
+		fake,
+		desktest.PhoneWindowSize,
+		i18n.Vietnamese,
+		desktest.DarkTheme,
+		openerByPage["key"],
+	)
+	suite.TakeScreenshot(
+		t,
+		"integrations-webhook-phone",
+		fake,
+		desktest.PhoneWindowSize,
+		i18n.Vietnamese,
+		desktest.LightTheme,
+		openerByPage["webhook"],
+	)
+	suite.TakeScreenshot(
+		t,
+		"integrations-webhook-en-200",
+		fake,
+		desktest.WideWindowSize,
+		i18n.English,
+		desktest.LargeTextTheme,
+		openerByPage["webhook"],
+	)
 }

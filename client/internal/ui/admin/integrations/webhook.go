@@ -52,14 +52,22 @@ func queueLines(w protocol.Webhook) (out []string) {
 func (p *Pages) Webhooks() *section.View {
 	view := section.NewRemoteTable(&p.all, p.listWebhooks, p.openWebhook)
 	view.Actions = func() section.Actions {
-		return section.Actions{Next: section.Action("integrations.add_webhook", icons.Plus, func() { p.openWebhookForm(protocol.Webhook{}) })}
+		return section.Actions{
+			Next: section.Action("integrations.add_webhook", icons.Plus, func() { p.openWebhookForm(protocol.Webhook{}) }),
+		}
 	}
 	return view
 }
 
 func (p *Pages) listWebhooks() section.Listing {
-	l := section.Listing{Columns: []table.Column{section.Column("integrations.url", 240, 1), section.Column("audit.column.detail", 240, 1), section.Column("schedule.state", 130, 0)},
-		Empty: section.Note(i18n.T("integrations.webhooks_help"))}
+	l := section.Listing{
+		Columns: []table.Column{
+			section.Column("integrations.url", 240, 1),
+			section.Column("audit.column.detail", 240, 1),
+			section.Column("schedule.state", 130, 0),
+		},
+		Empty: section.Note(i18n.T("integrations.webhooks_help")),
+	}
 	for _, w := range p.all.Value.Webhooks {
 		cells := []table.Cell{{Text: w.URL}, {Text: i18n.JoinWithDots(append([]string{lastAttempt(w)}, queueLines(w)...)...)}}
 		if w.LastAttempt.Error != "" {
@@ -74,14 +82,19 @@ func (p *Pages) openWebhook(id string) {
 	find := func() int {
 		return slices.IndexFunc(p.all.Value.Webhooks, func(w protocol.Webhook) bool { return w.ID == id })
 	}
-	p.host.PushPanel(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject { return p.buildWebhook(p.all.Value.Webhooks[find()]) })
+	p.host.PushPanel(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject {
+		return p.buildWebhook(p.all.Value.Webhooks[find()])
+	})
 }
 
 func (p *Pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{section.Heading(w.URL)}
 	switch {
 	case w.LastAttempt.Error != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, lastAttempt(w), "", nil), section.Note(i18n.T("integrations.failed_help", w.LastAttempt.Error)))
+		objects = append(objects,
+			widget.NewBanner(widget.BannerError, lastAttempt(w), "", nil),
+			section.Note(i18n.T("integrations.failed_help", w.LastAttempt.Error)),
+		)
 	case w.LastAttempt.At.IsZero():
 		objects = append(objects, section.Note(lastAttempt(w)))
 	default:
@@ -91,13 +104,27 @@ func (p *Pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(line, widget.StyleBody))
 	}
 	replaceSecret := func() {
-		p.confirm(i18n.T("integrations.replace_secret_ask"), i18n.T("integrations.replace_secret_help"), i18n.T("integrations.replace_secret"), func() {
-			p.send(protocol.ReplaceWebhookSecret.At(w.ID), p.showWebhookSecret)
-		})
+		p.confirm(
+			i18n.T("integrations.replace_secret_ask"),
+			i18n.T("integrations.replace_secret_help"),
+			i18n.T("integrations.replace_secret"),
+			func() {
+				p.send(protocol.ReplaceWebhookSecret.At(w.ID), p.showWebhookSecret)
+			},
+		)
 	}
-	objects = slices.Concat(objects, []fyne.CanvasObject{widget.Divider(), form.NewControlLabel(i18n.T("integrations.events"))}, checkedLines(labels(eventKeyPrefix, w.Events)))
-	objects = append(objects, section.Row(section.Button("common.edit", icons.Pencil, func() { p.openWebhookForm(w) }), section.Button("integrations.replace_secret", icons.KeyRound, replaceSecret),
-		p.deleteButton(hostOf(w), i18n.T("integrations.delete_webhook_help"), protocol.DeleteWebhook.At(w.ID))))
+	objects = slices.Concat(
+		objects,
+		[]fyne.CanvasObject{widget.Divider(), form.NewControlLabel(i18n.T("integrations.events"))},
+		checkedLines(labels(eventKeyPrefix, w.Events)),
+	)
+	objects = append(objects,
+		section.Row(
+			section.Button("common.edit", icons.Pencil, func() { p.openWebhookForm(w) }),
+			section.Button("integrations.replace_secret", icons.KeyRound, replaceSecret),
+			p.deleteButton(hostOf(w), i18n.T("integrations.delete_webhook_help"), protocol.DeleteWebhook.At(w.ID)),
+		),
+	)
 	test := section.Button("integrations.test", icons.Send, func() { p.send(protocol.TestWebhook.At(w.ID), nil) })
 	return p.layout(i18n.T("integrations.webhook"), []fyne.CanvasObject{test}, objects...)
 }
@@ -113,7 +140,13 @@ func (p *Pages) openWebhookForm(old protocol.Webhook) {
 	if old.ID == "" {
 		old.Events = protocol.WebhookEventTypes()
 	}
-	address := f.AddInput(i18n.T("integrations.url"), i18n.T("common.example", "https://qlvb.example.gov.vn/phong-hop"), old.URL, true, protocol.MaxWebhookURL)
+	address := f.AddInput(
+		i18n.T("integrations.url"),
+		i18n.T("common.example", "https://qlvb.example.gov.vn/phong-hop"),
+		old.URL,
+		true,
+		protocol.MaxWebhookURL,
+	)
 	events := newChoices(f, eventKeyPrefix, protocol.WebhookEventTypes(), old.Events)
 	showURLError := func(err error) bool {
 		refusal, ok := errors.AsType[*session.Error](err)

@@ -73,7 +73,11 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.other_rooms"), widget.StyleSecondary)}
 	for _, p := range people {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: i18n.JoinWithDots(p.Person.Position, p.Room)}
+		data := widget.CardData{
+			Badge:    widget.Badge{Icon: icons.User},
+			Title:    p.Person.Name,
+			Subtitle: i18n.JoinWithDots(p.Person.Position, p.Room),
+		}
 		if p.Requested {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join_room.waiting"), widget.ChipWaiting)}
 			data.ChipsBelow = true
@@ -87,8 +91,12 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 func (d *otherRoomPeopleSearch) confirmRequest(p protocol.DirectoryPerson) {
 	id := string(p.Person.ID)
 	call := protocol.RequestPerson.With(d.fields.readPerson(p.Person.ID), id).Call
-	question := widget.Confirmation{Title: i18n.T("join_room.request_ask", p.Person.Name), HelpText: i18n.T("join_room.request_help"),
-		YesLabel: i18n.T("join_room.request"), NoLabel: i18n.T("common.cancel")}
+	question := widget.Confirmation{
+		Title:    i18n.T("join_room.request_ask", p.Person.Name),
+		HelpText: i18n.T("join_room.request_help"),
+		YesLabel: i18n.T("join_room.request"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
 	if p.Requested {
 		call = protocol.WithdrawPersonRequest.At(id).Call
 		question.Title = i18n.T("join_room.waiting")

@@ -16,9 +16,15 @@ import (
 // current room's roster.
 func samplePeopleOfOtherRooms() []protocol.DirectoryPerson {
 	return []protocol.DirectoryPerson{
-		{Person: roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10}, Room: "UBND xã Hải Lâm"},
+		{
+			Person: roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10},
+			Room:   "UBND xã Hải Lâm",
+		},
 		{Person: roster.Person{ID: "hung", Kind: roster.KindPerson, Name: "Đỗ Văn Hưng"}, Room: "UBND tỉnh"},
-		{Person: roster.Person{ID: "nga", Kind: roster.KindPerson, Name: "Nguyễn Thị Nga", Position: "Phó Chủ tịch UBND phường"}, Room: "UBND phường Đông Sơn"},
+		{
+			Person: roster.Person{ID: "nga", Kind: roster.KindPerson, Name: "Nguyễn Thị Nga", Position: "Phó Chủ tịch UBND phường"},
+			Room:   "UBND phường Đông Sơn",
+		},
 	}
 }
 
@@ -59,7 +65,8 @@ func TestSingleRoomSearchesDirectoryOnce(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		typeNewPersonName(b, "Ng")
 		b.TextFieldAt(0).SetText("Nguyễn")
-		if fmt.Sprint(b.Fake.RequestsTo(protocol.SearchDirectory)) != "[GET /v1/directory?q=Ng]" || b.ShowsText(i18n.T("desk.other_rooms")) {
+		if fmt.Sprint(b.Fake.RequestsTo(protocol.SearchDirectory)) != "[GET /v1/directory?q=Ng]" ||
+			b.ShowsText(i18n.T("desk.other_rooms")) {
 			t.Errorf("searches = %q", b.Fake.RequestsTo(protocol.SearchDirectory))
 		}
 	})

@@ -34,8 +34,10 @@ func (rp *Pages) Halls() *section.View {
 }
 
 func (rp *Pages) listHalls() section.Listing {
-	l := section.Listing{Columns: []table.Column{section.Column("halls.name", 200, 1), section.Column("halls.map_column", 200, 1)},
-		Empty: widget.EmptyState(icons.MapPin, i18n.T("halls.title"), i18n.T("halls.help"), nil)}
+	l := section.Listing{
+		Columns: []table.Column{section.Column("halls.name", 200, 1), section.Column("halls.map_column", 200, 1)},
+		Empty:   widget.EmptyState(icons.MapPin, i18n.T("halls.title"), i18n.T("halls.help"), nil),
+	}
 	for _, h := range rp.roster().Halls {
 		seats := table.Cell{Text: i18n.T("halls.no_map"), Color: theme.SecondaryTextColor}
 		if h.Plan.Seats > 0 {
@@ -53,7 +55,9 @@ func (rp *Pages) editHall(h roster.Hall) {
 	send := func(c roster.SetHall) { rp.host.Send(protocol.SaveHall.With(c).Call, f.BeginRequest(nil)) }
 	name := f.AddInput(i18n.T("halls.name"), "", h.Name, true, org.MaxText)
 	name.Validate = func(typed string) string {
-		if slices.ContainsFunc(rp.roster().Halls, func(o roster.Hall) bool { return o.ID != id && org.NameKey(o.Name) == org.NameKey(typed) }) {
+		if slices.ContainsFunc(rp.roster().Halls, func(o roster.Hall) bool {
+			return o.ID != id && org.NameKey(o.Name) == org.NameKey(typed)
+		}) {
 			return i18n.T("lists.twice")
 		}
 		return ""
@@ -66,8 +70,13 @@ func (rp *Pages) editHall(h roster.Hall) {
 		f.Open(i18n.T("halls.add"), i18n.T("common.add"), name.Field)
 		return
 	}
-	ask := widget.Confirmation{Title: i18n.T("units.delete_ask", h.Name), HelpText: i18n.T("halls.delete_help"),
-		YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+	ask := widget.Confirmation{
+		Title:       i18n.T("units.delete_ask", h.Name),
+		HelpText:    i18n.T("halls.delete_help"),
+		YesLabel:    i18n.T("common.yes"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}
 	remove := widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, func() {
 		rp.host.Confirm(ask, func() { send(roster.SetHall{ID: id, Remove: true}) })
 	}).WithIcon(icons.Trash2)

@@ -10,7 +10,10 @@ import (
 )
 
 func showHalls(b harness) {
-	b.Fake.Roster.Halls = []roster.Hall{{ID: "a", Name: "Hội trường A", Plan: seating.Plan{Shape: seating.Rows, Seats: 60}}, {ID: "b", Name: "Phòng B"}}
+	b.Fake.Roster.Halls = []roster.Hall{
+		{ID: "a", Name: "Hội trường A", Plan: seating.Plan{Shape: seating.Rows, Seats: 60}},
+		{ID: "b", Name: "Phòng B"},
+	}
 	b.UI.Halls().Push(b.Host, i18n.T("halls.title"))
 }
 

@@ -37,18 +37,33 @@ type pastePage struct {
 
 // OpenPeopleImportPage opens the page for pasting a table of people, with a live preview.
 func (rp *Pages) OpenPeopleImportPage() {
-	p := &pastePage{Pages: rp, entry: fynewidget.NewMultiLineEntry(), list: pane.NewComponent(), addButton: widget.NewButton("", widget.ButtonFilled, nil).WithIcon(icons.Plus),
-		skipped: widget.NewText("", widget.StyleSecondary),
-		choices: map[string]roster.PersonID{}, ticks: map[int]bool{}}
+	p := &pastePage{
+		Pages:     rp,
+		entry:     fynewidget.NewMultiLineEntry(),
+		list:      pane.NewComponent(),
+		addButton: widget.NewButton("", widget.ButtonFilled, nil).WithIcon(icons.Plus),
+		skipped:   widget.NewText("", widget.StyleSecondary),
+		choices:   map[string]roster.PersonID{},
+		ticks:     map[int]bool{},
+	}
 	p.entry.SetMinRowsVisible(3)
 	p.entry.Wrapping = fyne.TextWrapOff
-	p.entry.OnChanged = func(string) { clear(p.ticks); p.refresh() }
+	p.entry.OnChanged = func(string) {
+		clear(p.ticks)
+		p.refresh()
+	}
 	p.preview = table.New(section.Whole("desk.column_name", 180, 1), section.Column("desk.column_position", 180, 2),
 		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Column("desk.column_contact", 180, 2),
 		section.Whole("desk.column_notes", 180, 2))
 	p.preview.OnSelectionChanged = p.readTicks
 	buttons := []fyne.CanvasObject{p.skipped, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, rp.host.Back), p.addButton}
-	p.object = pane.ActionLayout(i18n.T("desk.paste_people"), rp.host.Back, buttons, widget.Column(4, section.Note(i18n.T("desk.paste_help")), p.entry), p.preview)
+	p.object = pane.ActionLayout(
+		i18n.T("desk.paste_people"),
+		rp.host.Back,
+		buttons,
+		widget.Column(4, section.Note(i18n.T("desk.paste_help")), p.entry),
+		p.preview,
+	)
 	p.refresh()
 	rp.host.Stack.Push(pane.Page{Object: p.object, InitialFocus: p.entry, Refresh: p.refresh})
 	// Take a table from the clipboard only if it has a header, because any text parses as a list of names.
@@ -79,7 +94,10 @@ func (p *pastePage) readTicks() {
 func (p *pastePage) refresh() bool {
 	p.rows = parseTable(p.entry.Text, p.roster(), p.choices)
 	changed := p.list.RebuildIfChanged(p.rows, func() fyne.CanvasObject {
-		p.preview.SetRows(previewRows(p.rows, func(row string, who roster.PersonID) { p.choices[row] = who; p.refresh() }))
+		p.preview.SetRows(previewRows(p.rows, func(row string, who roster.PersonID) {
+			p.choices[row] = who
+			p.refresh()
+		}))
 		p.preview.Hidden = len(p.rows) == 0
 		return nil
 	})
@@ -129,8 +147,12 @@ func (p *pastePage) confirmAndImport(label string, ticked []importRow) {
 		run()
 		return
 	}
-	p.host.Confirm(widget.Confirmation{Title: i18n.T("desk.paste_unchosen", p.rows[at].person.Name), HelpText: i18n.T("desk.paste_unchosen_help"),
-		YesLabel: label, NoLabel: i18n.T("common.back")}, run)
+	p.host.Confirm(widget.Confirmation{
+		Title:    i18n.T("desk.paste_unchosen", p.rows[at].person.Name),
+		HelpText: i18n.T("desk.paste_unchosen_help"),
+		YesLabel: label,
+		NoLabel:  i18n.T("common.back"),
+	}, run)
 }
 
 // countUpdates returns the number of imported rows that describe people already on the roster.

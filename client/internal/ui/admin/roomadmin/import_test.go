@@ -46,11 +46,21 @@ func TestParseTable(t *testing.T) {
 	show := func(rows []importRow) string {
 		var out []string
 		for _, r := range rows {
-			out = append(out, fmt.Sprintf("%s|%s|%s|%d|%s", r.person.Name, r.person.Position, r.person.Unit, r.person.Order, strings.TrimPrefix(r.errorTranslationKey, "desk.paste_")+map[bool]string{true: "not_a_person"}[r.isDoubtful]))
+			out = append(out, fmt.Sprintf(
+				"%s|%s|%s|%d|%s",
+				r.person.Name,
+				r.person.Position,
+				r.person.Unit,
+				r.person.Order,
+				strings.TrimPrefix(r.errorTranslationKey, "desk.paste_")+map[bool]string{true: "not_a_person"}[r.isDoubtful],
+			))
 		}
 		return strings.Join(out, "; ")
 	}
-	known := []device.PersonRow{{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20}, {Name: "Màn hình", IsProjector: true, Precedence: 900}}
+	known := []device.PersonRow{
+		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20},
+		{Name: "Màn hình", IsProjector: true, Precedence: 900},
+	}
 	for pasted, want := range map[string]string{
 		"TT\tHọ tên\tChức vụ\tĐơn vị\tEmail\r\n1\tVũ An\tPhó Bí thư,\r\nChủ tịch UBND\tUBND xã\tan@xa.vn\r\n": "Vũ An|Phó Bí thư, Chủ tịch UBND|UBND xã|1|",
 		"":          "",
@@ -78,11 +88,20 @@ func TestParseTable(t *testing.T) {
 		}
 	}
 	for pasted, want := range map[string]roster.Contact{
-		"Họ tên\tSố điện thoại\tE-mail\nAn\t912 345 678\tan@hailam.vn":                          {Mail: "an@hailam.vn", Phone: "0912345678"},
-		"1\tAn\tx\ty\tan@hailam.vn\t0912.345.678":                                               {Mail: "an@hailam.vn", Phone: "0912345678"},
-		"Họ tên\tSĐT liên hệ\tEmail công vụ\nAn\t0912345678 / 0243825\tan@hailam.vn; an@nha.vn": {Mail: "an@hailam.vn", Phone: "0912345678"},
-		"Họ tên\tĐT\tEmail\nAn\t'0912345678\tchưa có":                                           {Phone: "0912345678"},
-		"An\tx\ty\t5\tghi chú": {},
+		"Họ tên\tSố điện thoại\tE-mail\nAn\t912 345 678\tan@hailam.vn": {
+			Mail:  "an@hailam.vn",
+			Phone: "0912345678",
+		},
+		"1\tAn\tx\ty\tan@hailam.vn\t0912.345.678": {
+			Mail:  "an@hailam.vn",
+			Phone: "0912345678",
+		},
+		"Họ tên\tSĐT liên hệ\tEmail công vụ\nAn\t0912345678 / 0243825\tan@hailam.vn; an@nha.vn": {
+			Mail:  "an@hailam.vn",
+			Phone: "0912345678",
+		},
+		"Họ tên\tĐT\tEmail\nAn\t'0912345678\tchưa có": {Phone: "0912345678"},
+		"An\tx\ty\t5\tghi chú":                        {},
 	} {
 		rows := parseTable(pasted, admin.PeopleView{People: known}, nil)
 		if len(rows) != 1 || rows[0].contact != want || rows[0].errorTranslationKey != "" {
@@ -97,10 +116,12 @@ func TestParseTable(t *testing.T) {
 	for n := range maxPastedRows + 1 {
 		fmt.Fprintf(&long, "An %d\n", n)
 	}
-	if rows := parseTable(long.String(), admin.PeopleView{}, nil); len(validRows(rows)) != maxPastedRows || rows[maxPastedRows].errorTranslationKey != "desk.paste_later" {
+	if rows := parseTable(long.String(), admin.PeopleView{}, nil); len(validRows(rows)) != maxPastedRows ||
+		rows[maxPastedRows].errorTranslationKey != "desk.paste_later" {
 		t.Errorf("%d of %d people are added", len(validRows(rows)), len(rows))
 	}
-	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), admin.PeopleView{}, nil); len(rows) != 1 || rows[0].errorTranslationKey != "desk.paste_too_long" {
+	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), admin.PeopleView{}, nil); len(rows) != 1 ||
+		rows[0].errorTranslationKey != "desk.paste_too_long" {
 		t.Errorf("a name that is too long: %+v", rows)
 	}
 }
@@ -115,7 +136,8 @@ func FuzzParseTable(f *testing.F) {
 			if p.Name == "" || p.Order < 1 || p.Order > roster.MaxOrder {
 				t.Errorf("%+v", p)
 			}
-			if r.errorTranslationKey == "" && (!utf8.ValidString(p.Name+p.Position+p.Unit) || utf8.RuneCountInString(p.Name) > roster.MaxName) {
+			if r.errorTranslationKey == "" &&
+				(!utf8.ValidString(p.Name+p.Position+p.Unit) || utf8.RuneCountInString(p.Name) > roster.MaxName) {
 				t.Errorf("%+v", p)
 			}
 		}
@@ -150,7 +172,9 @@ func TestImportPeopleFromPastedTable(t *testing.T) {
 		b.PressButton(i18n.T("desk.copy_list"))
 		list := fyne.CurrentApp().Clipboard().Content()
 		lines := strings.Split(strings.TrimSpace(list), "\n")
-		if len(lines) != 2 || !strings.HasPrefix(lines[0], "Vũ Thị Mai\tTrưởng phòng\tSở Y tế\t") || len(lines[1]) < len("Đặng Văn Ước\tChuyên viên chính\t\t123 456") {
+		if len(lines) != 2 ||
+			!strings.HasPrefix(lines[0], "Vũ Thị Mai\tTrưởng phòng\tSở Y tế\t") ||
+			len(lines[1]) < len("Đặng Văn Ước\tChuyên viên chính\t\t123 456") {
 			t.Errorf("copied: %q", list)
 		}
 		b.PressButton(i18n.T("common.done"))
@@ -216,7 +240,9 @@ func TestPastedNamesakeWaitsForAChoice(t *testing.T) {
 		}
 		for option, want := range []roster.PersonID{"ha", ""} {
 			choices := map[string]roster.PersonID{}
-			withCandidates(table.Cell{}, parseTable(row, b.Fake.Roster, nil)[0], func(key string, who roster.PersonID) { choices[key] = who }).OnChoose(option)
+			withCandidates(table.Cell{}, parseTable(row, b.Fake.Roster, nil)[0], func(key string, who roster.PersonID) {
+				choices[key] = who
+			}).OnChoose(option)
 			got := validRows(parseTable(row, b.Fake.Roster, choices))
 			if len(got) != 1 || got[0].person.ID != want || got[0].person.Unit != "Sở Y tế" || got[0].person.Honorific != roster.Madam {
 				t.Errorf("option %d: %+v", option, got)
@@ -256,8 +282,11 @@ func TestGroupHeadingsGiveTheUnit(t *testing.T) {
 			got = append(got, r.person.Name+"|"+r.person.Unit)
 		}
 	}
-	want := []string{"Vũ An|", "Vũ Ba|Văn phòng HĐND và UBND", "Vũ Ca|Phòng Văn hóa - Xã hội", "Ban Văn Da|Phòng Văn hóa - Xã hội", "Vũ Ga|Công an xã", "Vũ Ha|",
-		"Vũ La|Phòng Kinh tế", "Vũ Ma|", "Vũ Na|Trạm Y tế", "Vũ Oanh|"}
+	want := []string{
+		"Vũ An|", "Vũ Ba|Văn phòng HĐND và UBND", "Vũ Ca|Phòng Văn hóa - Xã hội", "Ban Văn Da|Phòng Văn hóa - Xã hội",
+		"Vũ Ga|Công an xã", "Vũ Ha|",
+		"Vũ La|Phòng Kinh tế", "Vũ Ma|", "Vũ Na|Trạm Y tế", "Vũ Oanh|",
+	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q", got)
 	}
@@ -297,7 +326,10 @@ func TestMergedUnitCellsAreFilledDownWithinTheirGroup(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("a list that repeats its units: %q, want %q", got, want)
 	}
-	for name, rows := range map[string]string{"the first person": "1\tVi Hà\tCV\t\n" + merged, "a head": strings.Replace(merged, "Vi Ba\tCV", "Vi Ba\tTrưởng Công an", 1)} {
+	for name, rows := range map[string]string{
+		"the first person": "1\tVi Hà\tCV\t\n" + merged,
+		"a head":           strings.Replace(merged, "Vi Ba\tCV", "Vi Ba\tTrưởng Công an", 1),
+	} {
 		if got := units(rows); got[len(got)-2] != "" {
 			t.Errorf("%s has no unit, but the units are filled down: %q", name, got)
 		}

@@ -55,7 +55,11 @@ func (rp *Pages) importPeople(rows []importRow) {
 func (rp *Pages) AddPeople(people []protocol.CreatePersonRequest) {
 	x := &rosterImport{pages: rp}
 	for _, p := range people {
-		x.people = append(x.people, importedPerson{importRow: importRow{person: p.Person, contact: p.Contact}, pin: deskui.GeneratePIN(), positions: p.Positions})
+		x.people = append(x.people, importedPerson{
+			importRow: importRow{person: p.Person, contact: p.Contact},
+			pin:       deskui.GeneratePIN(),
+			positions: p.Positions,
+		})
 	}
 	x.start()
 }
@@ -63,7 +67,10 @@ func (rp *Pages) AddPeople(people []protocol.CreatePersonRequest) {
 func (x *rosterImport) start() {
 	part := pane.NewSpaceFillingComponent()
 	refresh := func() bool {
-		part.RebuildIfChanged([]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied, x.slipsDone, device.ErrorCode(x.slipsErr)}, x.build)
+		part.RebuildIfChanged(
+			[]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied, x.slipsDone, device.ErrorCode(x.slipsErr)},
+			x.build,
+		)
 		return true
 	}
 	refresh()
@@ -92,7 +99,12 @@ func (x *rosterImport) importNext() {
 	p := &x.people[x.importedCount]
 	switch {
 	case !p.alreadyOnRoster: // a retry reuses the ID, because the response may have been lost
-		p.person.ID = rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p.person, PIN: p.pin, Contact: p.contact, Positions: p.positions}, onResult)
+		p.person.ID = rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{
+			Person:    p.person,
+			PIN:       p.pin,
+			Contact:   p.contact,
+			Positions: p.positions,
+		}, onResult)
 	case rp.contactsByPerson == nil:
 		rp.fetchContacts(func(err error) {
 			x.lastErr = err
@@ -102,7 +114,10 @@ func (x *rosterImport) importNext() {
 		})
 	default: // keep the details that the table leaves empty
 		had := rp.contactsByPerson[p.person.ID]
-		rp.saveProfile(profile{p.person, roster.Contact{Mail: cmp.Or(p.contact.Mail, had.Mail), Phone: cmp.Or(p.contact.Phone, had.Phone)}}, onResult)
+		rp.saveProfile(
+			profile{p.person, roster.Contact{Mail: cmp.Or(p.contact.Mail, had.Mail), Phone: cmp.Or(p.contact.Phone, had.Phone)}},
+			onResult,
+		)
 	}
 }
 
@@ -118,11 +133,18 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	switch {
 	case x.lastErr != nil:
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("desk.paste_stopped", x.people[x.importedCount].person.Name, i18n.ErrorMessage(x.lastErr)), i18n.T("desk.paste_go_on"), func() {
-			x.lastErr = nil
-			x.importNext()
-			x.pages.host.Refresh()
-		}))
+		objects = append(objects,
+			widget.NewBanner(
+				widget.BannerError,
+				i18n.T("desk.paste_stopped", x.people[x.importedCount].person.Name, i18n.ErrorMessage(x.lastErr)),
+				i18n.T("desk.paste_go_on"),
+				func() {
+					x.lastErr = nil
+					x.importNext()
+					x.pages.host.Refresh()
+				},
+			),
+		)
 	case x.isBusy():
 		objects = append(objects, widget.NewText(i18n.T("desk.paste_adding", x.importedCount, len(x.people)), widget.StyleSecondary))
 	case x.slipsErr != nil:
@@ -135,9 +157,16 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	objects = append(objects, widget.NewText(i18n.T("desk.pin_once"), widget.StyleSecondary))
 	var rows []table.Row
 	for _, p := range x.addedPeople() {
-		rows = append(rows, table.Row{ID: string(p.person.ID), Cells: []table.Cell{{Text: p.person.Name}, {Text: deskui.FormatPIN(p.pin)}, {Text: p.person.FullPosition()}}})
+		rows = append(rows, table.Row{
+			ID:    string(p.person.ID),
+			Cells: []table.Cell{{Text: p.person.Name}, {Text: deskui.FormatPIN(p.pin)}, {Text: p.person.FullPosition()}},
+		})
 	}
-	pins := table.New(section.Whole("desk.column_name", 200, 1), section.Column("signin.pin", 120, 0), section.Column("desk.column_position", 200, 3))
+	pins := table.New(
+		section.Whole("desk.column_name", 200, 1),
+		section.Column("signin.pin", 120, 0),
+		section.Column("desk.column_position", 200, 3),
+	)
 	pins.SetRows(rows)
 	list := widget.NewButton(i18n.T("desk.copy_list"), widget.ButtonTinted, func() {
 		fyne.CurrentApp().Clipboard().SetContent(x.namesAndPINsAsText())
@@ -208,6 +237,11 @@ func (x *rosterImport) closePage() {
 	case x.pinsCopied || x.slipsDone || len(x.addedPeople()) == 0:
 		x.pages.host.Back()
 	default:
-		x.pages.host.Confirm(widget.Confirmation{Title: i18n.T("desk.paste_leave_ask"), HelpText: i18n.T("desk.pin_once"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.no")}, func() { x.pages.host.Back() })
+		x.pages.host.Confirm(widget.Confirmation{
+			Title:    i18n.T("desk.paste_leave_ask"),
+			HelpText: i18n.T("desk.pin_once"),
+			YesLabel: i18n.T("common.yes"),
+			NoLabel:  i18n.T("common.no"),
+		}, func() { x.pages.host.Back() })
 	}
 }

@@ -40,8 +40,14 @@ func isListCustomised(v admin.PeopleView, list roster.ListName) bool {
 // SuggestionLists returns the table of the room's lists of values that form fields offer as suggestions.
 func (rp *Pages) SuggestionLists() *section.View {
 	return rp.withHistory(section.NewTable(func() any { return rp.roster().SuggestionLists }, func() section.Listing {
-		l := section.Listing{Notes: []fyne.CanvasObject{section.Note(i18n.T("lists.help"))},
-			Columns: []table.Column{section.Column("lists.title", 170, 0), section.Column("schedule.state", 220, 0), section.Column("lists.entry", 200, 1)}}
+		l := section.Listing{
+			Notes: []fyne.CanvasObject{section.Note(i18n.T("lists.help"))},
+			Columns: []table.Column{
+				section.Column("lists.title", 170, 0),
+				section.Column("schedule.state", 220, 0),
+				section.Column("lists.entry", 200, 1),
+			},
+		}
 		l.Columns[2].WideOnly = true
 		v := rp.roster()
 		for _, list := range roster.ListNames() {
@@ -67,7 +73,12 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 		own := isListCustomised(v, list)
 		cards := make([]sortable.Row, len(entries))
 		for n, e := range entries {
-			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(n + 1)}, Title: e, ShowChevron: v.CanEditLists, Compact: true}}
+			cards[n] = sortable.Row{ID: e, Card: widget.CardData{
+				Badge:       widget.Badge{Text: i18n.FormatNumber(n + 1)},
+				Title:       e,
+				ShowChevron: v.CanEditLists,
+				Compact:     true,
+			}}
 		}
 		rows.SetRows(cards, v.CanEditLists && len(entries) > 1, true)
 		return []any{len(entries), own, v.CanEditLists, rp.history.buttonsModel()}, true
@@ -77,9 +88,14 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 		own := isListCustomised(v, list)
 		objects := []fyne.CanvasObject{widget.NewText(suggestionListSummary(v, list), widget.StyleSecondary)}
 		if v.CanEditLists {
-			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.ButtonFilled, func() { rp.openAddSuggestionsForm(list) }).WithIcon(icons.Plus)}
+			buttons := []fyne.CanvasObject{
+				widget.NewButton(i18n.T("lists.add"), widget.ButtonFilled, func() { rp.openAddSuggestionsForm(list) }).WithIcon(icons.Plus),
+			}
 			if own {
-				buttons = append(buttons, widget.NewButton(i18n.T("lists.back"), widget.ButtonTinted, func() { rp.resetSuggestionList(list) }).WithIcon(icons.List))
+				buttons = append(buttons,
+					widget.NewButton(i18n.T("lists.back"), widget.ButtonTinted, func() { rp.resetSuggestionList(list) }).
+						WithIcon(icons.List),
+				)
 			}
 			objects = append(objects, widget.NewWrappingRow(theme.Gap, append(buttons, rp.history.buttons()...)...))
 		}
@@ -92,11 +108,20 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 
 // resetSuggestionList restores the default entries after a confirmation. It can be undone.
 func (rp *Pages) resetSuggestionList(list roster.ListName) {
-	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", suggestionListTitle(list)), HelpText: i18n.T("lists.back_help"), YesLabel: i18n.T("lists.back"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
+	rp.host.Confirm(widget.Confirmation{
+		Title:       i18n.T("lists.back_ask", suggestionListTitle(list)),
+		HelpText:    i18n.T("lists.back_help"),
+		YesLabel:    i18n.T("lists.back"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, func() {
 		before := slices.Clone(rp.roster().SuggestionEntries(list))
 		reset := func(done func(error)) { rp.setList(list, protocol.SuggestionList{Defaults: true}, done) }
-		rp.runUndoableStep(&undoStep{description: i18n.T("lists.did_back", suggestionListTitle(list)), redo: reset,
-			undo: func(done func(error)) { rp.setList(list, protocol.SuggestionList{Entries: before}, done) }}, rp.history.showRefusal)
+		rp.runUndoableStep(&undoStep{
+			description: i18n.T("lists.did_back", suggestionListTitle(list)),
+			redo:        reset,
+			undo:        func(done func(error)) { rp.setList(list, protocol.SuggestionList{Entries: before}, done) },
+		}, rp.history.showRefusal)
 	})
 }
 
@@ -115,7 +140,12 @@ func (rp *Pages) runUndoableStep(step *undoStep, onResult func(error)) {
 // changeSuggestionList changes a suggestion list as an undoable step. One function makes the change and another
 // reverts it. Each function is applied to the list's entries at the time when it runs, so changes by other users are
 // kept.
-func (rp *Pages) changeSuggestionList(list roster.ListName, description string, apply, revert func(entries []string) []string, onResult func(error)) {
+func (rp *Pages) changeSuggestionList(
+	list roster.ListName,
+	description string,
+	apply, revert func(entries []string) []string,
+	onResult func(error),
+) {
 	set := func(change func([]string) []string) func(func(error)) {
 		return func(done func(error)) {
 			rp.setList(list, protocol.SuggestionList{Entries: change(slices.Clone(rp.roster().SuggestionEntries(list)))}, done)
@@ -143,13 +173,23 @@ func (rp *Pages) openAddSuggestionsForm(list roster.ListName) {
 			}
 		}
 		f.SetBusy(true)
-		rp.changeSuggestionList(list, i18n.N("lists.did_add", len(added)), func(entries []string) []string { return append(entries, added...) },
+		rp.changeSuggestionList(
+			list,
+			i18n.N("lists.did_add", len(added)),
+			func(entries []string) []string { return append(entries, added...) },
 			func(entries []string) []string {
 				return slices.DeleteFunc(entries, func(e string) bool { return slices.Contains(added, e) })
-			}, rp.closeFormOnSuccess(f))
+			},
+			rp.closeFormOnSuccess(f),
+		)
 		return nil
 	}
-	f.Open(suggestionListTitle(list), i18n.T("common.add"), area, widget.NewText(i18n.T("lists.add_help", roster.MaxEntries), widget.StyleSecondary))
+	f.Open(
+		suggestionListTitle(list),
+		i18n.T("common.add"),
+		area,
+		widget.NewText(i18n.T("lists.add_help", roster.MaxEntries), widget.StyleSecondary),
+	)
 }
 
 // closeFormOnSuccess returns a callback that closes the form on success and shows a refusal otherwise.
@@ -169,11 +209,15 @@ func (rp *Pages) closeFormOnSuccess(f *form.Form) func(err error) {
 func (rp *Pages) editSuggestion(list roster.ListName, entry string) {
 	f := form.New(rp.host, "word", string(list), entry)
 	line := f.AddInput(i18n.T("lists.entry"), "", entry, true, roster.MaxEntry)
-	e := &formEditTracker[string]{pages: rp, base: entry, describe: func() string { return i18n.T("lists.did_change", line.Value()) },
+	e := &formEditTracker[string]{
+		pages:    rp,
+		base:     entry,
+		describe: func() string { return i18n.T("lists.did_change", line.Value()) },
 		merge: func(now, from, to string, ifUnchanged bool) string {
 			form.MergeField(&now, from, to, ifUnchanged)
 			return now
-		}}
+		},
+	}
 	have := entry // the entry's saved text
 	e.current = func() (string, bool) { return have, slices.Contains(rp.roster().SuggestionEntries(list), have) }
 	e.set = func(want string, done func(error)) {
@@ -193,7 +237,12 @@ func (rp *Pages) editSuggestion(list roster.ListName, entry string) {
 		return ""
 	}
 	f.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(line.ValueOr(e.base), done) }
-	f.Open(suggestionListTitle(list), i18n.T("common.done"), line.Field, rp.moveAndRemoveSuggestionButtons(list, f, func() string { return have }))
+	f.Open(
+		suggestionListTitle(list),
+		i18n.T("common.done"),
+		line.Field,
+		rp.moveAndRemoveSuggestionButtons(list, f, func() string { return have }),
+	)
 }
 
 // moveAndRemoveSuggestionButtons returns the buttons that move or remove an entry. They take effect immediately.
@@ -225,10 +274,13 @@ func (rp *Pages) moveAndRemoveSuggestionButtons(list roster.ListName, f *form.Fo
 			return slices.DeleteFunc(entries, func(e string) bool { return e == entry })
 		}, func(entries []string) []string { return slices.Insert(entries, min(at, len(entries)), entry) }, rp.closeFormOnSuccess(f))
 	}
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("lists.up"), widget.ButtonTinted, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
+	return widget.NewWrappingRow(
+		theme.Gap,
+		widget.NewButton(i18n.T("lists.up"), widget.ButtonTinted, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
 		widget.NewButton(i18n.T("lists.down"), widget.ButtonTinted, move(func(at, _ int) int { return at + 1 })).WithIcon(icons.ArrowDown),
 		widget.NewButton(i18n.T("lists.first"), widget.ButtonTinted, move(func(int, int) int { return 0 })),
-		widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, remove).WithIcon(icons.Trash2))
+		widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, remove).WithIcon(icons.Trash2),
+	)
 }
 
 // moveSuggestion moves an entry before another one, or to the end if before is "".

@@ -49,11 +49,14 @@ func TestEditSuggestionList(t *testing.T) {
 		b.PressButton(i18n.T("lists.back"))
 		b.PressButton(i18n.T("lists.back"))
 		took()
-		there := []any{"PUT /v1/lists/meetings {Entries:[Phòng A, Phòng B, Hội trường, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
+		there := []any{
+			"PUT /v1/lists/meetings {Entries:[Phòng A, Phòng B, Hội trường, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
 			"PUT /v1/lists/meetings {Entries:[Phòng A, Phòng B, Hội trường Thống Nhất, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
 			"PUT /v1/lists/meetings {Entries:[Phòng B, Phòng A, Hội trường Thống Nhất, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
 			"PUT /v1/lists/meetings {Entries:[Hội trường Thống Nhất, Phòng B, Phòng A, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
-			"PUT /v1/lists/meetings {Entries:[Phòng B, Phòng A, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}", "PUT /v1/lists/meetings {Defaults:true}"}
+			"PUT /v1/lists/meetings {Entries:[Phòng B, Phòng A, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
+			"PUT /v1/lists/meetings {Defaults:true}",
+		}
 		b.AssertCalls(there...)
 		b.Fake.RecordedCalls = nil
 		for range there {
@@ -102,12 +105,19 @@ func TestConcurrentListEdits(t *testing.T) {
 		b.TextFieldAt(0).SetText("Phòng BBB") // before the response
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls("PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BB]}", "PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BBB]}")
+		b.AssertCalls(
+			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BB]}",
+			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BBB]}",
+		)
 		b.Fake.PendingCallbacks[1](nil)
 		b.Host.Stack.HandleEscape()
 		b.Host.Stack.Top().Undo()
 		b.Fake.PendingCallbacks[2](nil)
-		b.AssertCalls("PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BB]}", "PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BBB]}", "PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng B]}")
+		b.AssertCalls(
+			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BB]}",
+			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BBB]}",
+			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng B]}",
+		)
 	})
 }
 

@@ -34,7 +34,10 @@ func (l *lostDevicePage) refresh() bool {
 	p, exists := l.pages.roster().Person(l.person)
 	if exists {
 		l.component.RebuildIfChanged([]any{p.Name, l.devices.Revision, i18n.CurrentLanguage()}, func() fyne.CanvasObject {
-			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.T("lost.help"), widget.StyleSecondary)}
+			objects := []fyne.CanvasObject{
+				widget.NewText(p.Name, widget.StyleHeading),
+				widget.NewText(i18n.T("lost.help"), widget.StyleSecondary),
+			}
 			return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.buildDeviceCards(p.Name)...)...)
 		})
 	}
@@ -60,7 +63,11 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 		title = i18n.T("lost.unnamed")
 	}
 	since := d.Since.In(workday.VietnamTimeZone)
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: i18n.T("lost.since", datefmt.Time(since), i18n.FormatDate(since))}
+	data := widget.CardData{
+		Badge:    widget.Badge{Icon: icons.Monitor},
+		Title:    title,
+		Subtitle: i18n.T("lost.since", datefmt.Time(since), i18n.FormatDate(since)),
+	}
 	switch {
 	case d.Current:
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.here"))
@@ -73,7 +80,13 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 	}
 	data.ShowChevron = true
 	return widget.NewCard(data, func() {
-		l.pages.host.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), HelpText: i18n.T("lost.ask_help", name), YesLabel: i18n.T("lost.report"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		l.pages.host.Confirm(widget.Confirmation{
+			Title:       i18n.T("lost.ask", title),
+			HelpText:    i18n.T("lost.ask_help", name),
+			YesLabel:    i18n.T("lost.report"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		},
 			func() { l.reportLost(d.ID) })
 	})
 }

@@ -58,7 +58,9 @@ func TestGuestsCredentialsAreLeftToTheHomeRoom(t *testing.T) {
 		b.Fake.HomeRooms = map[roster.PersonID]string{"ha": "Phòng A"}
 		b.UI.openPerson("ha")
 		synctest.Wait()
-		if b.ShowsText(i18n.T("desk.admit")) || b.ShowsText(i18n.T("desk.new_pin")) || !b.ShowsText(i18n.T("desk.ask_home_room", "Phòng A")) {
+		if b.ShowsText(i18n.T("desk.admit")) ||
+			b.ShowsText(i18n.T("desk.new_pin")) ||
+			!b.ShowsText(i18n.T("desk.ask_home_room", "Phòng A")) {
 			t.Error("the page offers what only the home room may do")
 		}
 	})

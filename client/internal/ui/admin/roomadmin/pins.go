@@ -46,7 +46,13 @@ func (rp *Pages) openPINReset() {
 
 // confirmPINReset asks the user, and then calls onConfirmed and gives the people new PINs.
 func (rp *Pages) confirmPINReset(people []meeting.PersonID, onConfirmed func()) {
-	rp.host.Confirm(widget.Confirmation{Title: i18n.N("pins.ask", len(people)), HelpText: i18n.T("pins.ask_help"), YesLabel: i18n.T("pins.give"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+	rp.host.Confirm(widget.Confirmation{
+		Title:       i18n.N("pins.ask", len(people)),
+		HelpText:    i18n.T("pins.ask_help"),
+		YesLabel:    i18n.T("pins.give"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	},
 		func() {
 			onConfirmed()
 			rp.resetPINs(people)
@@ -55,12 +61,20 @@ func (rp *Pages) confirmPINReset(people []meeting.PersonID, onConfirmed func()) 
 
 // handoutButtons returns the buttons that print and save the PIN slips. Each passes its output function to send.
 func (rp *Pages) handoutButtons(send func(output func(name string, pdf []byte, done func(error)))) fyne.CanvasObject {
-	save := widget.NewButton(i18n.T("pins.save"), widget.ButtonFilled, func() { send(rp.host.Save) }).WithIcon(icons.Download).WithHeight(widget.ButtonHeightLarge)
+	save := widget.NewButton(i18n.T("pins.save"), widget.ButtonFilled, func() { send(rp.host.Save) }).
+		WithIcon(icons.Download).
+		WithHeight(widget.ButtonHeightLarge)
 	if rp.host.Print == nil {
 		return widget.NewWrappingRow(theme.Gap, save)
 	}
 	save.SetKind(widget.ButtonTinted)
-	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("pins.print"), widget.ButtonFilled, func() { send(rp.host.Print) }).WithIcon(icons.FileText).WithHeight(widget.ButtonHeightLarge), save)
+	return widget.NewWrappingRow(
+		theme.Gap,
+		widget.NewButton(i18n.T("pins.print"), widget.ButtonFilled, func() { send(rp.host.Print) }).
+			WithIcon(icons.FileText).
+			WithHeight(widget.ButtonHeightLarge),
+		save,
+	)
 }
 
 // resetPINs gives the people new PINs and shows the progress. It warns the user who tries to leave before printing or
@@ -92,12 +106,23 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			rp.host.Back()
 			return
 		}
-		rp.host.Confirm(widget.Confirmation{Title: i18n.T("pins.leave_ask"), HelpText: i18n.T("pins.leave_help"), YesLabel: i18n.T("desk.leave"), NoLabel: i18n.T("desk.stay"), Destructive: true}, rp.host.Back)
+		rp.host.Confirm(widget.Confirmation{
+			Title:       i18n.T("pins.leave_ask"),
+			HelpText:    i18n.T("pins.leave_help"),
+			YesLabel:    i18n.T("desk.leave"),
+			NoLabel:     i18n.T("desk.stay"),
+			Destructive: true,
+		}, rp.host.Back)
 	}
 	build := func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.DoneCount, at.TotalCount), widget.StyleHeading)}
 		if len(at.FailedPeople) > 0 {
-			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.N("pins.failed", len(at.FailedPeople), rp.joinNames(at.FailedPeople), i18n.Refusal(at.ErrorCode)), "", nil))
+			objects = append(objects, widget.NewBanner(
+				widget.BannerError,
+				i18n.N("pins.failed", len(at.FailedPeople), rp.joinNames(at.FailedPeople), i18n.Refusal(at.ErrorCode)),
+				"",
+				nil,
+			))
 		}
 		var footer fyne.CanvasObject
 		switch {
@@ -108,7 +133,12 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			footer = rp.handoutButtons(send)
 		case at.DoneCount > 0:
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(at.ErrorCode), "", nil))
-			footer = widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, func() { rp.services.RoomAdmin.RetryPINHandouts(at, onProgress) }).WithHeight(widget.ButtonHeightLarge))
+			footer = widget.NewWrappingRow(
+				theme.Gap,
+				widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, func() {
+					rp.services.RoomAdmin.RetryPINHandouts(at, onProgress)
+				}).WithHeight(widget.ButtonHeightLarge),
+			)
 		}
 		switch {
 		case failed != nil:
@@ -119,7 +149,19 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 		return pane.FormLayout(i18n.T("pins.title"), leave, footer, objects...)
 	}
 	refresh := func() bool {
-		part.RebuildIfChanged([]any{at.DoneCount, len(at.FailedPeople), at.ErrorCode, at.Finished, len(at.HandoutPDF), saved, device.ErrorCode(failed), i18n.CurrentLanguage()}, build)
+		part.RebuildIfChanged(
+			[]any{
+				at.DoneCount,
+				len(at.FailedPeople),
+				at.ErrorCode,
+				at.Finished,
+				len(at.HandoutPDF),
+				saved,
+				device.ErrorCode(failed),
+				i18n.CurrentLanguage(),
+			},
+			build,
+		)
 		return true
 	}
 	refresh()

@@ -41,12 +41,25 @@ func TestBulkPINReset(t *testing.T) {
 		}
 		b.Host.Stack.HandleEscape()
 		b.PressButton(i18n.T("desk.stay"))
-		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 3, TotalCount: 4, FailedPeople: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true})
+		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{
+			DoneCount:    3,
+			TotalCount:   4,
+			FailedPeople: []meeting.PersonID{"hung"},
+			ErrorCode:    "network",
+			Finished:     true,
+		})
 		if !b.ShowsText("Đỗ Văn Hưng") {
 			t.Error("the person whose PIN failed is not named")
 		}
 		b.PressButton(i18n.T("common.retry"))
-		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 3, TotalCount: 4, FailedPeople: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte("%PDF")})
+		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{
+			DoneCount:    3,
+			TotalCount:   4,
+			FailedPeople: []meeting.PersonID{"hung"},
+			ErrorCode:    "network",
+			Finished:     true,
+			HandoutPDF:   []byte("%PDF"),
+		})
 		b.PressButton(i18n.T("pins.save"))
 		if string(kept) != "%PDF" || !b.ShowsText(i18n.T("pins.saved")) {
 			t.Errorf("saved %q", kept)

@@ -135,10 +135,14 @@ func (rp *Pages) OpenPersonForm(id meeting.PersonID) bool {
 // editPerson opens the autosaving form of a person on the roster.
 func (rp *Pages) editPerson(p device.PersonRow) {
 	x := newPersonFields(rp, p)
-	e := &formEditTracker[profile]{pages: rp, base: profile{p.Person(), rp.contactsByPerson[p.ID]}, merge: mergeProfile,
+	e := &formEditTracker[profile]{
+		pages:    rp,
+		base:     profile{p.Person(), rp.contactsByPerson[p.ID]},
+		merge:    mergeProfile,
 		current:  func() (profile, bool) { return rp.findPersonWithContact(p.ID) },
 		set:      rp.saveProfile,
-		describe: func() string { return i18n.T("desk.did_room_person", x.name.Value()) }}
+		describe: func() string { return i18n.T("desk.did_room_person", x.name.Value()) },
+	}
 	x.form.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(x.readValidValues(e.base), done) }
 	x.form.OnModelChange = func() {
 		if now, ok := e.current(); ok {

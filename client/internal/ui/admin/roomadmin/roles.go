@@ -14,8 +14,12 @@ import (
 )
 
 func roleLabels(roles []roster.Role) (labels []string) {
-	keyByRole := map[roster.Role]string{roster.Administrator: "roles.name.administrator", roster.Secretary: "roles.name.secretary", roster.Auditor: "roles.name.auditor",
-		roster.Leader: "roles.name.leader"}
+	keyByRole := map[roster.Role]string{
+		roster.Administrator: "roles.name.administrator",
+		roster.Secretary:     "roles.name.secretary",
+		roster.Auditor:       "roles.name.auditor",
+		roster.Leader:        "roles.name.leader",
+	}
 	for _, r := range roles {
 		labels = append(labels, i18n.T(keyByRole[r]))
 	}
@@ -41,8 +45,16 @@ type roleField struct {
 }
 
 func newRoleField(p roster.Person, onChange func()) *roleField {
-	x := &roleField{options: form.NewOptionGroup(true, roleLabels(roster.AllRoles())), warning: widget.NewBanner(widget.BannerNotice, i18n.T("roles.combined"), "", nil)}
-	x.object = widget.Column(theme.Gap, x.options.Object(i18n.T("desk.rights")), x.warning, widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary))
+	x := &roleField{
+		options: form.NewOptionGroup(true, roleLabels(roster.AllRoles())),
+		warning: widget.NewBanner(widget.BannerNotice, i18n.T("roles.combined"), "", nil),
+	}
+	x.object = widget.Column(
+		theme.Gap,
+		x.options.Object(i18n.T("desk.rights")),
+		x.warning,
+		widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary),
+	)
 	x.options.OnChange = func() {
 		x.updateWarning()
 		onChange()

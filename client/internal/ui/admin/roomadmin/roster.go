@@ -54,8 +54,13 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, onResult(func() {}))
 		})
 		remove := widget.NewButton(i18n.T("desk.remove_person"), widget.ButtonDestructive, func() {
-			ask := widget.Confirmation{Title: i18n.T("desk.remove_person_ask", p.Name), HelpText: i18n.T("desk.remove_person_help"),
-				YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+			ask := widget.Confirmation{
+				Title:       i18n.T("desk.remove_person_ask", p.Name),
+				HelpText:    i18n.T("desk.remove_person_help"),
+				YesLabel:    i18n.T("common.remove"),
+				NoLabel:     i18n.T("common.cancel"),
+				Destructive: true,
+			}
 			rp.host.Confirm(ask, func() { rp.host.Send(protocol.RemovePerson.At(string(id)).Call, onResult(func() {})) })
 		}).WithIcon(icons.Trash2)
 		edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonFilled, func() { rp.editPerson(p) }).WithIcon(icons.Pencil)
@@ -106,7 +111,8 @@ type personFields struct {
 
 func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 	f := form.New(rp.host, "person", string(p.ID))
-	x := &personFields{form: f,
+	x := &personFields{
+		form:      f,
 		name:      f.AddInput(i18n.T("desk.person_name"), "", p.Name, true, roster.MaxName),
 		position:  f.AddInput(i18n.T("desk.person_position"), i18n.T("desk.person_position_hint"), p.Position, false, roster.MaxPosition),
 		unit:      f.AddInput(i18n.T("desk.person_unit"), i18n.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
@@ -119,7 +125,10 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		return ""
 	}
 	people := rp.roster().People
-	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.JobTitleOf, rp.roster().SuggestionEntries(roster.ListOfPositions)))
+	f.AddSuggestions(
+		x.position,
+		deskui.FieldValuesByFrequency(people, deskui.JobTitleOf, rp.roster().SuggestionEntries(roster.ListOfPositions)),
+	)
 	if p.ID == "" {
 		f.AddSuggestions(x.unit, rp.roster().Org.UnitLabels())
 	} else { // the form saves while the user types, and half a name must not become a unit
@@ -208,14 +217,30 @@ func (x *personFields) updateVisibility(contactsLoaded bool) (changed bool) {
 }
 
 func (x *personFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.Object(), x.position.Object(), x.unit.Object(), x.honorific.Field, x.sortOrder.Field, x.contactSection,
-		x.accountKind.Object(i18n.T("desk.account")), x.rightsSection, x.expirySection}
+	return []fyne.CanvasObject{
+		x.name.Object(),
+		x.position.Object(),
+		x.unit.Object(),
+		x.honorific.Field,
+		x.sortOrder.Field,
+		x.contactSection,
+		x.accountKind.Object(i18n.T("desk.account")),
+		x.rightsSection,
+		x.expirySection,
+	}
 }
 
 func (x *personFields) readPerson(id meeting.PersonID) roster.Person {
 	order, _ := strconv.Atoi(x.sortOrder.Value())
-	p := roster.Person{ID: id, Kind: x.kind(), Name: x.name.Value(), Honorific: x.honorific.Selected(),
-		Position: x.position.Value(), Unit: x.unit.Value(), Order: order}.WithRoles(x.roles.selected()...)
+	p := roster.Person{
+		ID:        id,
+		Kind:      x.kind(),
+		Name:      x.name.Value(),
+		Honorific: x.honorific.Selected(),
+		Position:  x.position.Value(),
+		Unit:      x.unit.Value(),
+		Order:     order,
+	}.WithRoles(x.roles.selected()...)
 	if p.Kind != roster.KindPerson {
 		p = p.WithRoles()
 	}
@@ -244,7 +269,10 @@ func (rp *Pages) addToRoster() {
 				p.Order = max(p.Order, min(other.Precedence+10, roster.MaxOrder))
 			}
 		}
-		rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: code, Contact: x.contact()}, x.form.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
+		rp.services.RoomAdmin.CreatePerson(
+			protocol.CreatePersonRequest{Person: p, PIN: code, Contact: x.contact()},
+			x.form.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }),
+		)
 		return nil
 	}
 	x.form.Open(i18n.T("desk.add_person"), i18n.T("common.add"), append(x.objects(), pin.Field)...)
@@ -258,7 +286,13 @@ func (rp *Pages) openPINForm(p device.PersonRow) {
 		rp.services.RoomAdmin.SetPIN(p.ID, "", code, f.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
 		return nil
 	}
-	f.Open(i18n.T("desk.new_pin"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), pin.Field, widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary))
+	f.Open(
+		i18n.T("desk.new_pin"),
+		i18n.T("common.save"),
+		widget.NewText(p.Name, widget.StyleHeading),
+		pin.Field,
+		widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary),
+	)
 }
 
 func (rp *Pages) showAdmissionCode(name, code string) {
@@ -274,11 +308,17 @@ func (rp *Pages) EditRoomName() {
 	rename := func(name string, done func(error)) {
 		rp.host.Send(protocol.RenameRoom.With(roster.SetRoomName{Name: name}).Call, done)
 	}
-	e := &formEditTracker[string]{pages: rp, base: name, current: now, set: rename, describe: func() string { return i18n.T("desk.did_room_name", line.Value()) },
+	e := &formEditTracker[string]{
+		pages:    rp,
+		base:     name,
+		current:  now,
+		set:      rename,
+		describe: func() string { return i18n.T("desk.did_room_name", line.Value()) },
 		merge: func(now, from, to string, ifUnchanged bool) string {
 			form.MergeField(&now, from, to, ifUnchanged)
 			return now
-		}}
+		},
+	}
 	f.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(line.ValueOr(e.base), done) }
 	f.OnModelChange = func() {
 		now, _ := e.current()

@@ -31,7 +31,10 @@ func TestPersonFormEditsContactDetails(t *testing.T) {
 		b.Fake.PendingCallbacks[0](nil)
 		b.Host.Stack.Top().Undo()
 		b.Fake.PendingCallbacks[1](nil)
-		b.AssertCalls("PUT /v1/people/hung/contact {Mail:hung@hailam.vn Phone:0987654321}", "PUT /v1/people/hung/contact {Mail:hung@hailam.vn Phone:0912345678}")
+		b.AssertCalls(
+			"PUT /v1/people/hung/contact {Mail:hung@hailam.vn Phone:0987654321}",
+			"PUT /v1/people/hung/contact {Mail:hung@hailam.vn Phone:0912345678}",
+		)
 	})
 }
 
@@ -47,7 +50,9 @@ func TestUnloadedContactIsNotOverwritten(t *testing.T) {
 		b.TextFieldAt(1).SetText("Phó Giám đốc")
 		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}")
+		b.AssertCalls(
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
+		)
 	})
 }
 
@@ -62,10 +67,15 @@ func TestRosterFormAutosaves(t *testing.T) {
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.TextFieldAt(1).SetText("Quyền Giám đốc")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}")
+		b.AssertCalls(
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
+		)
 		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}", "PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Quyền Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}")
+		b.AssertCalls(
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Quyền Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
+		)
 		if b.Host.Stack.Depth() != 3 {
 			t.Fatal("the form closed before it was saved")
 		}
@@ -108,7 +118,10 @@ func TestConcurrentRosterEdits(t *testing.T) {
 		if b.Canvas.Overlays().Top() == nil {
 			t.Error("unsaved input was discarded without confirmation")
 		}
-		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}", "PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}")
+		b.AssertCalls(
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}",
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}",
+		)
 	})
 }
 
@@ -166,7 +179,11 @@ func TestEditRosterPerson(t *testing.T) {
 		if !b.ShowsText(i18n.Refusal("last_secretary")) {
 			t.Error("the refusal is not shown")
 		}
-		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}", `pin hung "" 730281`, "DELETE /v1/people/hung")
+		b.AssertCalls(
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
+			`pin hung "" 730281`,
+			"DELETE /v1/people/hung",
+		)
 	})
 }
 

@@ -76,9 +76,14 @@ func (x *rosterPage) actions() (a section.Actions) {
 func (x *rosterPage) list() section.Listing {
 	v := x.roster()
 	l := section.Listing{Empty: widget.EmptyState(icons.Users, i18n.T("desk.roster_empty"), "", nil), Columns: []table.Column{
-		section.Whole("desk.person_name", 190, 1), section.Column("desk.person_position", 130, 5), section.Filter("desk.person_unit", 120, 6),
-		{Title: i18n.T("roster.mail"), Width: 160, WideOnly: true}, {Title: i18n.T("roster.phone"), Width: 125, WideOnly: true},
-		{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Filter("roster.rights", 110, 5)}}
+		section.Whole("desk.person_name", 190, 1),
+		section.Column("desk.person_position", 130, 5),
+		section.Filter("desk.person_unit", 120, 6),
+		{Title: i18n.T("roster.mail"), Width: 160, WideOnly: true},
+		{Title: i18n.T("roster.phone"), Width: 125, WideOnly: true},
+		{Title: i18n.T("roster.order"), Width: 80, WideOnly: true},
+		section.Filter("roster.rights", 110, 5),
+	}}
 	for _, p := range v.People {
 		row := table.Row{ID: string(p.ID), Cells: x.cells(p, v.CanEdit)}
 		if v.Locked[p.ID] {
@@ -123,7 +128,11 @@ func (x *rosterPage) cells(row device.PersonRow, canEdit bool) []table.Cell {
 	}
 	hasContact := x.contactsByPerson != nil && !row.IsProjector
 	return []table.Cell{
-		{Text: p.person.Name, SortKey: text.NameSortKey(p.person.Name), Color: map[bool]fyne.ThemeColorName{true: theme.AccentColor}[canEdit]},
+		{
+			Text:    p.person.Name,
+			SortKey: text.NameSortKey(p.person.Name),
+			Color:   map[bool]fyne.ThemeColorName{true: theme.AccentColor}[canEdit],
+		},
 		editable(p.person.Position, true, setPosition), editable(p.person.Unit, true, setUnit),
 		editable(p.contact.Mail, hasContact, setMail), editable(p.contact.Phone, hasContact, setPhone),
 		editable(formatSortOrder(p.person.Order), true, setSortOrder), x.rightsCell(p.person, canEdit),
@@ -221,8 +230,14 @@ func (x *rosterPage) sendNextEdit() {
 		}
 		x.host.Refresh()
 	}
-	tracker := &formEditTracker[profile]{pages: x.Pages, base: base, merge: mergeProfile, current: current, set: x.saveProfile,
-		describe: func() string { return i18n.T("desk.did_room_person", base.person.Name) }}
+	tracker := &formEditTracker[profile]{
+		pages:    x.Pages,
+		base:     base,
+		merge:    mergeProfile,
+		current:  current,
+		set:      x.saveProfile,
+		describe: func() string { return i18n.T("desk.did_room_person", base.person.Name) },
+	}
 	if !tracker.sendChanges(edited, next) {
 		next(nil)
 	}
@@ -285,8 +300,13 @@ func (x *rosterPage) confirmRemoval(rowIDs []string) {
 	if len(people) <= maxNames {
 		who = x.joinNames(people)
 	}
-	x.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_person_ask", who), HelpText: i18n.T("desk.remove_person_help"),
-		YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
+	x.host.Confirm(widget.Confirmation{
+		Title:       i18n.T("desk.remove_person_ask", who),
+		HelpText:    i18n.T("desk.remove_person_help"),
+		YesLabel:    i18n.T("common.remove"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, func() {
 		// The user goes last, because they can remove nobody afterwards.
 		if at := slices.Index(people, x.services.Agenda.Meetings().Me.ID); at >= 0 {
 			people[at], people[len(people)-1] = people[len(people)-1], people[at]

@@ -21,7 +21,12 @@ var laptopWindowSize = fyne.NewSize(1366, 720)
 func fakeWithManyPeople() *desktest.Fake {
 	f := desktest.FakeWithDraftMeeting()
 	for i := range 2000 {
-		f.Roster.People = append(f.Roster.People, device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: fmt.Sprint("Trần Thị Mai ", i), Position: "Chuyên viên", Unit: "Phòng Kinh tế"})
+		f.Roster.People = append(f.Roster.People, device.PersonRow{
+			ID:       meeting.PersonID(fmt.Sprint("p", i)),
+			Name:     fmt.Sprint("Trần Thị Mai ", i),
+			Position: "Chuyên viên",
+			Unit:     "Phòng Kinh tế",
+		})
 	}
 	return f
 }
@@ -33,9 +38,14 @@ func TestRosterInlineEdits(t *testing.T) {
 		edit := func(column int, text string) { b.EditCell("Đỗ Văn Hưng", column, text) }
 		edit(1, " Phó Giám đốc ")
 		edit(5, "7")
-		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}")
+		b.AssertCalls(
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
+		)
 		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}", "PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}")
+		b.AssertCalls(
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
+			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}",
+		)
 		b.Fake.PendingCallbacks[1](device.NewError("network"))
 		if !b.ShowsText(i18n.Refusal("network")) || !b.ShowsText("60") {
 			t.Error("a refused edit must show the error and the old value")

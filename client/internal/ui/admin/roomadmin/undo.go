@@ -174,7 +174,13 @@ func (rp *Pages) pushPanel(model func() (any, bool), build func() fyne.CanvasObj
 		return exists
 	}
 	if refresh() {
-		rp.host.Stack.Push(pane.Page{Object: view.Object(), Refresh: refresh, Undo: view.Undo, Redo: view.Redo, IsPanel: true})
+		rp.host.Stack.Push(pane.Page{
+			Object:  view.Object(),
+			Refresh: refresh,
+			Undo:    view.Undo,
+			Redo:    view.Redo,
+			IsPanel: true,
+		})
 	}
 }
 
@@ -219,7 +225,11 @@ func (e *formEditTracker[F]) recordUndoStep(now, want, base, edited F) {
 	}
 	c := &form.UndoableChange[F]{Before: now, After: want}
 	e.change = c
-	e.step = e.pages.history.record(&undoStep{description: e.describe(), undo: func(done func(error)) { e.applyChange(c.After, c.Before, done) }, redo: func(done func(error)) { e.applyChange(c.Before, c.After, done) }})
+	e.step = e.pages.history.record(&undoStep{
+		description: e.describe(),
+		undo:        func(done func(error)) { e.applyChange(c.After, c.Before, done) },
+		redo:        func(done func(error)) { e.applyChange(c.Before, c.After, done) },
+	})
 }
 
 func (e *formEditTracker[F]) applyChange(from, to F, done func(error)) {

@@ -48,7 +48,10 @@ func (rp *Pages) listDaysOff() section.Listing {
 		} else if !y.DaysOffEntered {
 			source = table.Cell{Text: i18n.T("days_off.built"), Color: theme.SecondaryTextColor}
 		}
-		l.Rows = append(l.Rows, table.Row{ID: year, Cells: []table.Cell{{Text: year}, {Text: formatDays(y.DatesOff)}, {Text: formatDays(y.ExtraWorkingDates)}, source}})
+		l.Rows = append(l.Rows, table.Row{
+			ID:    year,
+			Cells: []table.Cell{{Text: year}, {Text: formatDays(y.DatesOff)}, {Text: formatDays(y.ExtraWorkingDates)}, source},
+		})
 	}
 	return l
 }
@@ -89,10 +92,22 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 		rp.host.Send(protocol.SaveDaysOff.With(read(), strconv.Itoa(y.Year)).Call, f.BeginRequest(nil))
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary), source.Field, off.Field, worked.Field, widget.NewPanel(counted)}
+	objects := []fyne.CanvasObject{
+		widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary),
+		source.Field,
+		off.Field,
+		worked.Field,
+		widget.NewPanel(counted),
+	}
 	if y.DaysOffEntered {
 		objects = append(objects, widget.NewButton(i18n.T("days_off.remove"), widget.ButtonDestructive, func() {
-			rp.host.Confirm(widget.Confirmation{Title: i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)), HelpText: i18n.T("days_off.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+			rp.host.Confirm(widget.Confirmation{
+				Title:       i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)),
+				HelpText:    i18n.T("days_off.remove_help"),
+				YesLabel:    i18n.T("common.remove"),
+				NoLabel:     i18n.T("common.cancel"),
+				Destructive: true,
+			},
 				func() { rp.host.Send(protocol.DeleteDaysOff.At(strconv.Itoa(y.Year)).Call, f.BeginRequest(nil)) })
 		}).WithIcon(icons.Trash2))
 	}

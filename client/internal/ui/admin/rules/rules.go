@@ -69,8 +69,14 @@ func (rp *Pages) allRules() (byID map[string]admin.RuleRow, ids []string) {
 }
 
 func (rp *Pages) listRules() section.Listing {
-	l := section.Listing{Columns: []table.Column{section.Whole("rules.name", 220, 2), section.Whole("rules.need", 200, 2), section.Column("rules.source", 200, 2),
-		section.Filter("audit.topic", 250, 0)}}
+	l := section.Listing{
+		Columns: []table.Column{
+			section.Whole("rules.name", 220, 2),
+			section.Whole("rules.need", 200, 2),
+			section.Column("rules.source", 200, 2),
+			section.Filter("audit.topic", 250, 0),
+		},
+	}
 	byID, ids := rp.allRules()
 	for _, id := range ids {
 		r := byID[id]
@@ -102,7 +108,12 @@ func translatePhrase(p poll.Phrase) string { return p.Render(i18n.T) }
 // defaultRule returns the initial values of a new voting rule. They come from a law that is no longer in force, so the
 // user must check them against the committee's regulations.
 func defaultRule() roster.Rule {
-	return roster.Rule{Base: roster.VoteBaseAllMembers, Need: roster.Fraction{Num: 1, Den: 2, More: true}, Tie: roster.TieChairmanDecides, Quorum: roster.Fraction{Num: 2, Den: 3}}
+	return roster.Rule{
+		Base:   roster.VoteBaseAllMembers,
+		Need:   roster.Fraction{Num: 1, Den: 2, More: true},
+		Tie:    roster.TieChairmanDecides,
+		Quorum: roster.Fraction{Num: 2, Den: 3},
+	}
 }
 
 // openRule opens the form of one of the committee's rules. Another rule is only shown.
@@ -138,7 +149,14 @@ type voteFractionField struct {
 	customSection          *fyne.Container
 }
 
-func addVoteFractionField(f *form.Form, label string, presets []roster.Fraction, names []string, value roster.Fraction, onChanged func()) *voteFractionField {
+func addVoteFractionField(
+	f *form.Form,
+	label string,
+	presets []roster.Fraction,
+	names []string,
+	value roster.Fraction,
+	onChanged func(),
+) *voteFractionField {
 	x := &voteFractionField{form: f, label: label, presets: presets}
 	at := slices.Index(presets, value)
 	num, den := "", ""
@@ -150,8 +168,16 @@ func addVoteFractionField(f *form.Form, label string, presets []roster.Fraction,
 	x.presetOptions = form.NewOptionGroup(false, append(names, i18n.T("rules.other_share")), at)
 	x.numerator = f.AddInput(i18n.T("rules.num"), "1", num, false, 4)
 	x.denominator = f.AddInput(i18n.T("rules.den"), "2", den, false, 4)
-	x.moreThanOrAtLeast = form.NewOptionGroup(false, []string{i18n.T("rules.more"), i18n.T("rules.least")}, map[bool]int{true: 0, false: 1}[value.More])
-	x.customSection = widget.Column(theme.Gap, form.NewFieldPair(x.numerator.Field, x.denominator.Field), x.moreThanOrAtLeast.Object(i18n.T("rules.strict")))
+	x.moreThanOrAtLeast = form.NewOptionGroup(
+		false,
+		[]string{i18n.T("rules.more"), i18n.T("rules.least")},
+		map[bool]int{true: 0, false: 1}[value.More],
+	)
+	x.customSection = widget.Column(
+		theme.Gap,
+		form.NewFieldPair(x.numerator.Field, x.denominator.Field),
+		x.moreThanOrAtLeast.Object(i18n.T("rules.strict")),
+	)
 	x.customSection.Hidden = at < len(presets)
 	x.numerator.Field.OnChanged = func(string) { onChanged() }
 	x.denominator.Field.OnChanged = func(string) { onChanged() }
@@ -191,7 +217,9 @@ type ruleFields struct {
 
 func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 	f := form.New(rp.host, "rule", string(r.ID))
-	x := &ruleFields{form: f, exampleText: widget.NewText("", widget.StyleStrong.Colored(theme.AccentColor)),
+	x := &ruleFields{
+		form:        f,
+		exampleText: widget.NewText("", widget.StyleStrong.Colored(theme.AccentColor)),
 		name:        f.AddInput(i18n.T("rules.name"), i18n.T("rules.name_hint"), r.Name, true, roster.MaxRuleName),
 		legalSource: f.AddInput(i18n.T("rules.source"), i18n.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
 		date:        f.AddInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), datefmt.Day(r.Date), false, 20),
@@ -203,10 +231,32 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 		}
 		return out
 	}
-	x.countingBase = form.NewOptionGroup(false, []string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")}, slices.Index(voteCountingBases, r.Base))
-	x.fractionToPass = addVoteFractionField(f, i18n.T("rules.need"), commonVoteFractions, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
-	x.quorum = addVoteFractionField(f, i18n.T("rules.quorum"), append([]roster.Fraction{zeroFraction}, commonVoteFractions...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
-	x.tieRule = form.NewOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.fails"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
+	x.countingBase = form.NewOptionGroup(
+		false,
+		[]string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")},
+		slices.Index(voteCountingBases, r.Base),
+	)
+	x.fractionToPass = addVoteFractionField(
+		f,
+		i18n.T("rules.need"),
+		commonVoteFractions,
+		labels("rules.share.", []string{"half", "thirds", "quarters"}),
+		r.Need,
+		x.updateExample,
+	)
+	x.quorum = addVoteFractionField(
+		f,
+		i18n.T("rules.quorum"),
+		append([]roster.Fraction{zeroFraction}, commonVoteFractions...),
+		labels("rules.share.", []string{"none", "half", "thirds", "quarters"}),
+		r.Quorum,
+		x.updateExample,
+	)
+	x.tieRule = form.NewOptionGroup(
+		false,
+		[]string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.fails"), i18n.T("rules.tie.open")},
+		slices.Index(tieRules, r.Tie),
+	)
 	checkBox := func(label string, on bool) *form.OptionGroup {
 		return form.NewOptionGroup(true, []string{label}, map[bool]int{true: 0, false: -1}[on])
 	}
@@ -215,8 +265,17 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 	x.silenceRule = checkBox(i18n.T("rules.silence_is_consent"), r.SilenceIsConsent)
 	x.countingBase.OnChange = x.updateExample
 	f.NonTextControlValues = func() any {
-		return []any{x.countingBase.SelectedIndex(), x.tieRule.SelectedIndex(), x.standInRule.SelectedIndex(), x.recusalRule.SelectedIndex(), x.silenceRule.SelectedIndex(),
-			x.fractionToPass.presetOptions.SelectedIndex(), x.fractionToPass.moreThanOrAtLeast.SelectedIndex(), x.quorum.presetOptions.SelectedIndex(), x.quorum.moreThanOrAtLeast.SelectedIndex()}
+		return []any{
+			x.countingBase.SelectedIndex(),
+			x.tieRule.SelectedIndex(),
+			x.standInRule.SelectedIndex(),
+			x.recusalRule.SelectedIndex(),
+			x.silenceRule.SelectedIndex(),
+			x.fractionToPass.presetOptions.SelectedIndex(),
+			x.fractionToPass.moreThanOrAtLeast.SelectedIndex(),
+			x.quorum.presetOptions.SelectedIndex(),
+			x.quorum.moreThanOrAtLeast.SelectedIndex(),
+		}
 	}
 	x.updateExample()
 	return x
@@ -237,9 +296,20 @@ func (x *ruleFields) updateExample() {
 }
 
 func (x *ruleFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.Field, x.legalSource.Field, x.date.Field, x.countingBase.Object(i18n.T("rules.base")), x.fractionToPass.object(), x.quorum.object(),
-		widget.NewPanel(x.exampleText), x.tieRule.Object(i18n.T("rules.tie")), x.standInRule.Object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary),
-		x.recusalRule.Object(i18n.T("rules.recusal_title")), x.silenceRule.Object(i18n.T("rules.silence_title"))}
+	return []fyne.CanvasObject{
+		x.name.Field,
+		x.legalSource.Field,
+		x.date.Field,
+		x.countingBase.Object(i18n.T("rules.base")),
+		x.fractionToPass.object(),
+		x.quorum.object(),
+		widget.NewPanel(x.exampleText),
+		x.tieRule.Object(i18n.T("rules.tie")),
+		x.standInRule.Object(i18n.T("rules.stand_ins_title")),
+		widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary),
+		x.recusalRule.Object(i18n.T("rules.recusal_title")),
+		x.silenceRule.Object(i18n.T("rules.silence_title")),
+	}
 }
 
 // readRule returns the form's values, or the invalid field and its error message.
@@ -281,15 +351,28 @@ func (rp *Pages) editRule(r roster.Rule) {
 		return nil
 	}
 	if r.ID == "" {
-		x.form.Open(i18n.T("rules.add"), i18n.T("common.save"), append([]fyne.CanvasObject{section.Note(i18n.T("rules.help"))}, x.objects()...)...)
+		x.form.Open(
+			i18n.T("rules.add"),
+			i18n.T("common.save"),
+			append([]fyne.CanvasObject{section.Note(i18n.T("rules.help"))}, x.objects()...)...,
+		)
 		return
 	}
 	remove := widget.NewButton(i18n.T("rules.remove"), widget.ButtonDestructive, func() {
-		ask := widget.Confirmation{Title: i18n.T("rules.remove_ask", r.Name), HelpText: i18n.T("rules.remove_help"),
-			YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+		ask := widget.Confirmation{
+			Title:       i18n.T("rules.remove_ask", r.Name),
+			HelpText:    i18n.T("rules.remove_help"),
+			YesLabel:    i18n.T("common.remove"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		}
 		rp.host.Confirm(ask, func() { rp.service.RemoveRule(id, x.form.BeginRequest(nil)) })
 	}).WithIcon(icons.Trash2)
-	x.form.Open(i18n.T("rules.edit"), i18n.T("common.save"), append(x.objects(), section.Note(i18n.T("rules.version", r.Version)), section.Row(remove))...)
+	x.form.Open(
+		i18n.T("rules.edit"),
+		i18n.T("common.save"),
+		append(x.objects(), section.Note(i18n.T("rules.version", r.Version)), section.Row(remove))...,
+	)
 }
 
 func upperFirst(s string) string {

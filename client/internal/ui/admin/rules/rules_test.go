@@ -22,12 +22,26 @@ func sampleRules() admin.RulesView {
 	r.Source = "Quyết định số 12/2026/QĐ-UBND"
 	r.Date = "2026-09-05"
 	r.StandIns = true
-	off := workday.Calendar{2028: {OfficialNotice: "Thông báo số 12/TB-BNV", DatesOff: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, ExtraWorkingDates: []string{"2028-02-05"}}}
+	off := workday.Calendar{
+		2028: {
+			OfficialNotice:    "Thông báo số 12/TB-BNV",
+			DatesOff:          []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"},
+			ExtraWorkingDates: []string{"2028-02-05"},
+		},
+	}
 	v := admin.RulesView{CanEdit: true, CustomRules: []admin.RuleRow{admin.RuleRowOf(r)}, DaysOffByYear: []admin.YearDaysOffRow{
-		{Year: 2027, HolidaySchedule: off.ScheduleFor(2027), DaysOffKnown: true}, {Year: 2028, HolidaySchedule: off[2028], DaysOffEntered: true, DaysOffKnown: true}, {Year: 2029, HolidaySchedule: off.ScheduleFor(2029)}}}
+		{Year: 2027, HolidaySchedule: off.ScheduleFor(2027), DaysOffKnown: true},
+		{Year: 2028, HolidaySchedule: off[2028], DaysOffEntered: true, DaysOffKnown: true},
+		{Year: 2029, HolidaySchedule: off.ScheduleFor(2029)},
+	}}
 	for _, p := range poll.BuiltinRules() {
 		if p.Need != (poll.RequiredFraction{}) {
-			v.BuiltInRules = append(v.BuiltInRules, admin.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, SourceCitation: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.DescribeRequiredVotesForSizes(19, 20)})
+			v.BuiltInRules = append(v.BuiltInRules, admin.RuleRow{
+				Name:           poll.Phrase{Key: "vote.set." + p.Set},
+				SourceCitation: p.SourceWithStatus(),
+				Threshold:      p.Need.Phrase(p.Base),
+				Examples:       p.DescribeRequiredVotesForSizes(19, 20),
+			})
 		}
 	}
 	return v

@@ -50,7 +50,10 @@ func (g Group) buttons() []widget.MenuItem {
 		return nil
 	}
 	a := g.Actions()
-	return slices.DeleteFunc(slices.Concat(a.Menu, a.Buttons, []widget.MenuItem{a.Next}), func(item widget.MenuItem) bool { return item.Label == "" })
+	return slices.DeleteFunc(
+		slices.Concat(a.Menu, a.Buttons, []widget.MenuItem{a.Next}),
+		func(item widget.MenuItem) bool { return item.Label == "" },
+	)
 }
 
 func (g Group) buildHeading() fyne.CanvasObject {

@@ -131,7 +131,9 @@ func (v *View) WithNotices(model func() any, banners func() []fyne.CanvasObject)
 		inner.Refresh()
 		return model()
 	}
-	v.Tab = pane.NewTab(refreshThenModel, func() fyne.CanvasObject { return widget.WithNotices(inner.Object(), pane.BannerStack(banners())) })
+	v.Tab = pane.NewTab(refreshThenModel, func() fyne.CanvasObject {
+		return widget.WithNotices(inner.Object(), pane.BannerStack(banners()))
+	})
 	return v
 }
 

@@ -40,7 +40,12 @@ func StatusList(rows ...Status) fyne.CanvasObject {
 			color = theme.PositiveColor
 			kind = widget.ButtonPlain
 		}
-		line := widget.Row(theme.Gap, 1, widget.NewIcon(icon, color, theme.IconSize), widget.Column(0, widget.NewText(r.Title, widget.StyleBody), Note(r.Detail)))
+		line := widget.Row(
+			theme.Gap,
+			1,
+			widget.NewIcon(icon, color, theme.IconSize),
+			widget.Column(0, widget.NewText(r.Title, widget.StyleBody), Note(r.Detail)),
+		)
 		if r.Run != nil {
 			line.Add(widget.NewButton(r.Button, kind, r.Run))
 		}

@@ -88,7 +88,12 @@ func (p *page) profileSection() []fyne.CanvasObject {
 		if profile != p.settings.Value.Profile {
 			action = widget.NewButton(i18n.T("security.choose", name), widget.ButtonTinted, func() { p.confirmProfile(profile) })
 		}
-		objects = append(objects, widget.NewPanel(pane.WithSideColumn(widget.Column(4, section.Heading(name), section.Note(help)), widget.DialogButtons(action), 300, 220)))
+		objects = append(objects, widget.NewPanel(pane.WithSideColumn(
+			widget.Column(4, section.Heading(name), section.Note(help)),
+			widget.DialogButtons(action),
+			300,
+			220,
+		)))
 	}
 	return objects
 }
@@ -99,12 +104,16 @@ func (p *page) confirmProfile(profile security.Profile) {
 		help = i18n.T("security.needs_authenticator")
 	}
 	p.confirm(i18n.T("security.choose_ask", name), help, i18n.T("security.change"), func() {
-		p.settings.Load(p.host, protocol.SetSecurityProfile.With(roster.SetProfile{Profile: profile}), func(_ protocol.Security, err error) {
-			if device.ErrorCode(err) == protocol.CodeSecondFactorRequired {
-				p.settings.Err = nil
-				p.service.SignInAgainToSetProfile(profile)
-			}
-		})
+		p.settings.Load(
+			p.host,
+			protocol.SetSecurityProfile.With(roster.SetProfile{Profile: profile}),
+			func(_ protocol.Security, err error) {
+				if device.ErrorCode(err) == protocol.CodeSecondFactorRequired {
+					p.settings.Err = nil
+					p.service.SignInAgainToSetProfile(profile)
+				}
+			},
+		)
 	})
 }
 
@@ -136,16 +145,32 @@ func (p *page) showRecoveryCodes(reply protocol.Security, _ error) {
 	if codes == "" {
 		return
 	}
-	footer := section.Row(widget.NewButton(i18n.T("signin.recovery_codes_saved"), widget.ButtonFilled, p.host.Back), section.Button("integrations.copy", icons.Copy, func() { input.CopyText(codes) }))
-	p.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(i18n.T("signin.recovery_codes"), p.host.Back, footer,
-		widget.NewText(i18n.T("signin.recovery_codes_help"), widget.StyleBody), widget.NewPanel(widget.NewText(codes, widget.StyleBody.Centered())))})
+	footer := section.Row(
+		widget.NewButton(i18n.T("signin.recovery_codes_saved"), widget.ButtonFilled, p.host.Back),
+		section.Button("integrations.copy", icons.Copy, func() { input.CopyText(codes) }),
+	)
+	p.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(
+		i18n.T("signin.recovery_codes"),
+		p.host.Back,
+		footer,
+		widget.NewText(i18n.T("signin.recovery_codes_help"), widget.StyleBody),
+		widget.NewPanel(widget.NewText(codes, widget.StyleBody.Centered())),
+	)})
 }
 
 // listDevices lists nothing in the default profile, which ignores approvals.
 func (p *page) listDevices() section.Listing {
-	l := section.Listing{Empty: widget.EmptyState(icons.Monitor, i18n.T("security.no_devices"), i18n.T("security.no_devices_help"), nil),
-		Columns: []table.Column{section.Column("sign_ins.device_id", 120, 0), section.Column("sign_ins.device", 140, 1), section.Whole("desk.column_name", 170, 1),
-			section.Column("sign_ins.when", 170, 0), section.Filter("schedule.state", 170, 0), {Width: 110}}}
+	l := section.Listing{
+		Empty: widget.EmptyState(icons.Monitor, i18n.T("security.no_devices"), i18n.T("security.no_devices_help"), nil),
+		Columns: []table.Column{
+			section.Column("sign_ins.device_id", 120, 0),
+			section.Column("sign_ins.device", 140, 1),
+			section.Whole("desk.column_name", 170, 1),
+			section.Column("sign_ins.when", 170, 0),
+			section.Filter("schedule.state", 170, 0),
+			{Width: 110},
+		},
+	}
 	if p.settings.Value.Profile == security.Standard {
 		return l
 	}
@@ -153,7 +178,12 @@ func (p *page) listDevices() section.Listing {
 	for _, d := range p.settings.Value.Devices {
 		person, _ := people.Person(roster.PersonID(d.Person))
 		remove := func() { p.send(protocol.RejectDevice.At(d.ID)) }
-		state := table.Cell{Text: i18n.T("security.approve"), Icon: icons.Check, Color: theme.AccentColor, OnPress: func() { p.send(protocol.ApproveDevice.At(d.ID)) }}
+		state := table.Cell{
+			Text:    i18n.T("security.approve"),
+			Icon:    icons.Check,
+			Color:   theme.AccentColor,
+			OnPress: func() { p.send(protocol.ApproveDevice.At(d.ID)) },
+		}
 		refuse := table.Cell{Text: i18n.T("security.reject"), Color: theme.AccentColor, OnPress: remove}
 		if d.Approved {
 			state = table.ChipCell(i18n.T("security.approved"), widget.ChipPositive)
@@ -164,7 +194,10 @@ func (p *page) listDevices() section.Listing {
 		} else {
 			l.Notes = []fyne.CanvasObject{section.Note(i18n.T("security.pending_help"))}
 		}
-		l.Rows = append(l.Rows, table.Row{ID: d.ID, Cells: []table.Cell{{Text: d.Code}, {Text: d.Name}, {Text: person.Name}, section.TimeCell(d.Since), state, refuse}})
+		l.Rows = append(l.Rows, table.Row{
+			ID:    d.ID,
+			Cells: []table.Cell{{Text: d.Code}, {Text: d.Name}, {Text: person.Name}, section.TimeCell(d.Since), state, refuse},
+		})
 	}
 	return l
 }

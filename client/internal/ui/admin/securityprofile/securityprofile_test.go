@@ -20,10 +20,15 @@ type harness = desktest.Harness[*section.View]
 var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View, *pane.Host) {
 	person := string(f.Roster.People[0].ID)
 	at := desktest.SampleMeetingStartTime
-	f.SecuritySettings = protocol.Security{Profile: security.Level3, SecondFactor: true, RecoveryCodesLeft: 9, Devices: []protocol.DeviceApproval{
-		{ID: "new", Code: "3F9A61C0", Name: "Máy tính bảng 12", Person: person, Since: at},
-		{ID: "old", Code: "B27E04D9", Name: "Máy tính Văn phòng", Person: person, Since: at.AddDate(0, -1, 0), Approved: true},
-	}}
+	f.SecuritySettings = protocol.Security{
+		Profile:           security.Level3,
+		SecondFactor:      true,
+		RecoveryCodesLeft: 9,
+		Devices: []protocol.DeviceApproval{
+			{ID: "new", Code: "3F9A61C0", Name: "Máy tính bảng 12", Person: person, Since: at},
+			{ID: "old", Code: "B27E04D9", Name: "Máy tính Văn phòng", Person: person, Since: at.AddDate(0, -1, 0), Approved: true},
+		},
+	}
 	h := desktest.NewHost(f)
 	h.Save = func(_ string, _ []byte, done func(error)) { done(nil) }
 	view := Approvals(h, f)

@@ -45,7 +45,10 @@ func (b *Backups) View() *section.View {
 		if b.state.Value.Postgres {
 			return section.Actions{}
 		}
-		return section.Actions{Next: start, Buttons: []widget.MenuItem{section.Action("backups.restore", icons.RotateCcw, b.openRestoreSteps)}}
+		return section.Actions{
+			Next:    start,
+			Buttons: []widget.MenuItem{section.Action("backups.restore", icons.RotateCcw, b.openRestoreSteps)},
+		}
 	}
 	return view
 }
@@ -91,11 +94,17 @@ func (b *Backups) build() []fyne.CanvasObject {
 	}
 	var rows []table.Row
 	for _, backup := range state.Backups {
-		rows = append(rows, table.Row{ID: backup.Name, Cells: []table.Cell{section.TimeCell(backup.Created), {Text: backup.Name, Color: theme.SecondaryTextColor}}})
+		rows = append(rows, table.Row{
+			ID:    backup.Name,
+			Cells: []table.Cell{section.TimeCell(backup.Created), {Text: backup.Name, Color: theme.SecondaryTextColor}},
+		})
 	}
 	list := table.New(section.Column("sign_ins.when", 200, 0), section.Column("backups.name", 240, 1))
 	list.SetRows(rows)
-	return append(objects, section.Heading(i18n.JoinWithDots(i18n.T("backups.list"), i18n.FormatNumber(len(rows)))), widget.NewTightPanel(list))
+	return append(objects,
+		section.Heading(i18n.JoinWithDots(i18n.T("backups.list"), i18n.FormatNumber(len(rows)))),
+		widget.NewTightPanel(list),
+	)
 }
 
 func (b *Backups) statusRows() (out []section.Status) {
@@ -107,12 +116,22 @@ func (b *Backups) statusRows() (out []section.Status) {
 		out = append(out, postgresStatus(state.Last, b.Host.Now()))
 	}
 	if b.HasUnstoredKey() {
-		out = append(out, section.Status{Severity: section.ToDo, Title: i18n.T("backups.store_sheet"), Detail: i18n.T("backups.store_sheet_help"),
-			Button: i18n.T("backups.print_sheet"), Run: b.OpenRecoverySheet})
+		out = append(out, section.Status{
+			Severity: section.ToDo,
+			Title:    i18n.T("backups.store_sheet"),
+			Detail:   i18n.T("backups.store_sheet_help"),
+			Button:   i18n.T("backups.print_sheet"),
+			Run:      b.OpenRecoverySheet,
+		})
 	}
 	if state.SameDisk {
-		out = append(out, section.Status{Severity: section.ToDo, Title: i18n.T("backups.same_disk"), Detail: i18n.T("backups.same_disk_help"),
-			Button: i18n.T("admin.advice"), Run: b.openOtherDiskSteps})
+		out = append(out, section.Status{
+			Severity: section.ToDo,
+			Title:    i18n.T("backups.same_disk"),
+			Detail:   i18n.T("backups.same_disk_help"),
+			Button:   i18n.T("admin.advice"),
+			Run:      b.openOtherDiskSteps,
+		})
 	}
 	return out
 }
@@ -169,14 +188,27 @@ func (b *Backups) OpenRecoverySheet() {
 	}
 	buttons := widget.NewWrappingRow(theme.Gap)
 	if h.Print != nil {
-		buttons.Add(section.Button("backups.print_sheet", icons.FileText, func() { section.Print(h, protocol.GetRecoverySheet.At(), f.ShowSaveError) }))
+		buttons.Add(section.Button("backups.print_sheet", icons.FileText, func() {
+			section.Print(h, protocol.GetRecoverySheet.At(), f.ShowSaveError)
+		}))
 	}
 	if h.Save != nil {
-		buttons.Add(section.Button("backups.save_sheet", icons.Download, func() { h.Download(protocol.GetRecoverySheet.At(), "", f.ShowSaveError) }))
+		buttons.Add(section.Button("backups.save_sheet", icons.Download, func() {
+			h.Download(protocol.GetRecoverySheet.At(), "", f.ShowSaveError)
+		}))
 	}
 	f.DismissLabel = i18n.T("common.close")
-	f.Open(i18n.T("backups.store_sheet"), i18n.T("recovery.confirm"), section.Heading(i18n.T("backups.sheet_step1")), section.Note(i18n.T("backups.sheet_step1_help")),
-		buttons, widget.Divider(), section.Heading(i18n.T("backups.sheet_step2")), section.Note(i18n.T("recovery.confirm_help")), code.Field)
+	f.Open(
+		i18n.T("backups.store_sheet"),
+		i18n.T("recovery.confirm"),
+		section.Heading(i18n.T("backups.sheet_step1")),
+		section.Note(i18n.T("backups.sheet_step1_help")),
+		buttons,
+		widget.Divider(),
+		section.Heading(i18n.T("backups.sheet_step2")),
+		section.Note(i18n.T("recovery.confirm_help")),
+		code.Field,
+	)
 }
 
 func command(text string) fyne.CanvasObject {
@@ -189,13 +221,29 @@ func (b *Backups) openRestoreSteps() {
 		folder = "OLD/" + within
 	}
 	restore := `phonghop-server restore --data DATA "` + folder + `"`
-	page := pane.FormLayout(i18n.T("backups.restore"), b.Host.Back, nil, pane.Paragraphs(i18n.T("backups.restore_steps"), widget.StyleBody), command(restore),
-		pane.Paragraphs(i18n.T("backups.restore_after"), widget.StyleBody), widget.Divider(), section.Note(i18n.T("recovery.lost")), command("phonghop-server backup-key replace"))
+	page := pane.FormLayout(
+		i18n.T("backups.restore"),
+		b.Host.Back,
+		nil,
+		pane.Paragraphs(i18n.T("backups.restore_steps"), widget.StyleBody),
+		command(restore),
+		pane.Paragraphs(i18n.T("backups.restore_after"), widget.StyleBody),
+		widget.Divider(),
+		section.Note(i18n.T("recovery.lost")),
+		command("phonghop-server backup-key replace"),
+	)
 	b.Host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }
 
 func (b *Backups) openOtherDiskSteps() {
-	page := pane.FormLayout(i18n.T("admin.advice"), b.Host.Back, nil, pane.Paragraphs(i18n.T("backups.other_disk"), widget.StyleBody), command("--backups FOLDER"),
-		pane.Paragraphs(i18n.T("backups.copy_folder"), widget.StyleBody), command(b.state.Value.Folder))
+	page := pane.FormLayout(
+		i18n.T("admin.advice"),
+		b.Host.Back,
+		nil,
+		pane.Paragraphs(i18n.T("backups.other_disk"), widget.StyleBody),
+		command("--backups FOLDER"),
+		pane.Paragraphs(i18n.T("backups.copy_folder"), widget.StyleBody),
+		command(b.state.Value.Folder),
+	)
 	b.Host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }

@@ -13,7 +13,12 @@ import (
 func showBackups(b harness) {
 	at := desktest.SampleMeetingStartTime
 	b.Host.Save = b.Fake.Save
-	b.Fake.Backups = protocol.Backups{Folder: "/srv/sao-luu", SameDisk: true, Last: at, Backups: []protocol.Backup{{Name: "room/1.json", Created: at}}}
+	b.Fake.Backups = protocol.Backups{
+		Folder:   "/srv/sao-luu",
+		SameDisk: true,
+		Last:     at,
+		Backups:  []protocol.Backup{{Name: "room/1.json", Created: at}},
+	}
 	(&Backups{Host: b.Host, HasUnstoredKey: func() bool { return true }}).View().Push(b.Host, i18n.T("backups.title"))
 }
 
@@ -68,7 +73,10 @@ func TestRecoverySheetIsSavedAndConfirmed(t *testing.T) {
 }
 
 func TestBackupScreenshots(t *testing.T) {
-	for name, open := range map[string]func(*Backups){"recovery-sheet": (*Backups).OpenRecoverySheet, "restore-steps": (*Backups).openRestoreSteps} {
+	for name, open := range map[string]func(*Backups){
+		"recovery-sheet": (*Backups).OpenRecoverySheet,
+		"restore-steps":  (*Backups).openRestoreSteps,
+	} {
 		suite.TakeScreenshot(t, name, fakeWithProblems, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
 			showBackups(b)
 			open(&Backups{Host: b.Host})

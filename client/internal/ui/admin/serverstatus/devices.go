@@ -32,7 +32,11 @@ const (
 
 // adviceTranslationKeysByProblem maps each device problem to the translation key of the advice on how to fix that
 // problem.
-var adviceTranslationKeysByProblem = map[string]string{problemMissingDocuments: "server_status.behind_do", problemStorageFull: "server_status.full_do", problemVersionMismatch: "server_status.other_version_do"}
+var adviceTranslationKeysByProblem = map[string]string{
+	problemMissingDocuments: "server_status.behind_do",
+	problemStorageFull:      "server_status.full_do",
+	problemVersionMismatch:  "server_status.other_version_do",
+}
 
 // deviceProblems returns the problems of a device. A device may be online but lack documents, have full storage, or run
 // an app version that differs from the server's. A browser client always runs the server's version, so it never has the
@@ -97,8 +101,13 @@ func Devices(h *pane.Host, service Service) *section.View {
 }
 
 func (s *deviceList) list() section.Listing {
-	l := section.Listing{Columns: []table.Column{section.Column("server_status.device", 150, 1), section.Whole("desk.column_name", 180, 1),
-		section.Filter("schedule.state", 170, 1), section.Column("server_status.seen_column", 170, 0), section.Filter("server_status.wanting", 200, 2)}}
+	l := section.Listing{Columns: []table.Column{
+		section.Column("server_status.device", 150, 1),
+		section.Whole("desk.column_name", 180, 1),
+		section.Filter("schedule.state", 170, 1),
+		section.Column("server_status.seen_column", 170, 0),
+		section.Filter("server_status.wanting", 200, 2),
+	}}
 	names := map[string]string{}
 	for _, p := range s.service.People().People {
 		names[string(p.ID)] = p.Name
@@ -161,9 +170,18 @@ func (s *deviceList) openDevice(id string) {
 	}, func() fyne.CanvasObject {
 		d, _ := s.findDevice(id)
 		p, _ := s.service.People().Person(meeting.PersonID(d.Person))
-		objects := []fyne.CanvasObject{widget.NewText(deviceName(d), widget.StyleHeading), widget.NewText(p.Name, widget.StyleStrong), widget.NewText(s.deviceDetailsText(d), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{
+			widget.NewText(deviceName(d), widget.StyleHeading),
+			widget.NewText(p.Name, widget.StyleStrong),
+			widget.NewText(s.deviceDetailsText(d), widget.StyleSecondary),
+		}
 		for _, key := range deviceProblems(s.devices.Value.Program, d) {
-			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(". ", problemText(key, d), i18n.T(adviceTranslationKeysByProblem[key])), "", nil))
+			objects = append(objects, widget.NewBanner(
+				widget.BannerNotice,
+				i18n.Join(". ", problemText(key, d), i18n.T(adviceTranslationKeysByProblem[key])),
+				"",
+				nil,
+			))
 		}
 		if s.devices.Err != nil {
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.devices.Err), "", nil))
@@ -220,12 +238,23 @@ func (s *deviceList) deviceButtons(d protocol.DeviceState, name string) []fyne.C
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
 		out = append(out, section.Row(widget.NewButton(i18n.T("server_status.sign_out"), widget.ButtonTinted, func() {
-			h.Confirm(widget.Confirmation{Title: i18n.T("server_status.sign_out_ask", title), HelpText: i18n.T("server_status.sign_out_help", name), YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel")},
+			h.Confirm(widget.Confirmation{
+				Title:    i18n.T("server_status.sign_out_ask", title),
+				HelpText: i18n.T("server_status.sign_out_help", name),
+				YesLabel: i18n.T("signin.sign_out"),
+				NoLabel:  i18n.T("common.cancel"),
+			},
 				func() { h.Send(protocol.SignOutDevice.At(d.Person, d.ID).Call, s.onDeviceAction) })
 		}).WithIcon(icons.LogOut)), widget.NewText(i18n.T("server_status.sign_out_help", name), widget.StyleSecondary))
 	}
 	return append(out, section.Row(widget.NewButton(i18n.T("server_status.lose"), widget.ButtonDestructive, func() {
-		h.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), HelpText: i18n.T("lost.ask_help", name), YesLabel: i18n.T("lost.report"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		h.Confirm(widget.Confirmation{
+			Title:       i18n.T("lost.ask", title),
+			HelpText:    i18n.T("lost.ask_help", name),
+			YesLabel:    i18n.T("lost.report"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		},
 			func() { h.Send(protocol.ReportDeviceLost.At(d.Person, d.ID).Call, s.onDeviceAction) })
 	}).WithIcon(icons.Trash2)), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
 }

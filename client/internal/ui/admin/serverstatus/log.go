@@ -60,7 +60,9 @@ func logText(log protocol.ServerLog) string {
 		if l.Error {
 			kind = "error"
 		}
-		b.WriteString(i18n.Join(" ", l.At.UTC().Format("2006-01-02 15:04:05Z"), kind, strconv.Itoa(l.Count)+"x", l.Message, l.Details) + "\n")
+		b.WriteString(
+			i18n.Join(" ", l.At.UTC().Format("2006-01-02 15:04:05Z"), kind, strconv.Itoa(l.Count)+"x", l.Message, l.Details) + "\n",
+		)
 	}
 	return b.String()
 }

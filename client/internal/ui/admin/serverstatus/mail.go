@@ -80,7 +80,12 @@ func (p *mailPage) build() []fyne.CanvasObject {
 		objects = append(objects, section.Note(i18n.T("mail.fixed")))
 	}
 	if now.Failure != "" && !p.test.IsLoaded {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(" ", i18n.T("mail.waiting"), mailFailureText(now.Failure)), "", nil))
+		objects = append(objects, widget.NewBanner(
+			widget.BannerNotice,
+			i18n.Join(" ", i18n.T("mail.waiting"), mailFailureText(now.Failure)),
+			"",
+			nil,
+		))
 	}
 	facts := section.Facts("mail.host", now.Host+":"+strconv.Itoa(now.Port), "mail.from", now.From, "mail.user", now.User)
 	return append(slices.Concat(objects, p.buildTestResult()), widget.NewPanel(facts))
@@ -105,7 +110,10 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 	if trusting := p.settings.Value; result.Certificate != "" && !trusting.Fixed {
 		trusting.Certificate = result.Certificate
 		out = append(out, widget.NewText(i18n.T("mail.trust_help", deskui.FormatFingerprint(result.Certificate)), widget.StyleBody),
-			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("mail.trust"), widget.ButtonTinted, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck)))
+			widget.NewWrappingRow(
+				theme.Gap,
+				widget.NewButton(i18n.T("mail.trust"), widget.ButtonTinted, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck),
+			))
 	}
 	return out
 }
@@ -130,7 +138,13 @@ func (p *mailPage) saveAndTest(settings protocol.MailSettings) {
 }
 
 func (p *mailPage) confirmTurningOff() {
-	p.host.Confirm(widget.Confirmation{Title: i18n.T("mail.turn_off_ask"), HelpText: i18n.T("mail.turn_off_help"), YesLabel: i18n.T("mail.turn_off"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
+	p.host.Confirm(widget.Confirmation{
+		Title:       i18n.T("mail.turn_off_ask"),
+		HelpText:    i18n.T("mail.turn_off_help"),
+		YesLabel:    i18n.T("mail.turn_off"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, func() {
 		p.settings.Load(p.host, protocol.SaveMailSettings.With(protocol.MailSettings{}), nil)
 	})
 }
@@ -150,7 +164,10 @@ func (p *mailPage) openTestForm() {
 	f := form.New(p.host, "mail-test")
 	to := addAddressInput(f, i18n.T("mail.test_to"), p.testTo)
 	f.Save = func() error {
-		f.BeginRequest(func() { p.testTo = to.Value(); p.sendTest() })(nil)
+		f.BeginRequest(func() {
+			p.testTo = to.Value()
+			p.sendTest()
+		})(nil)
 		return nil
 	}
 	f.Open(i18n.T("mail.title"), i18n.T("mail.test"), to.Field)
@@ -170,14 +187,28 @@ func (p *mailPage) openSettingsForm() {
 	password := f.AddPasswordInput(i18n.T("mail.password"), hint, protocol.MaxMailPassword)
 	greeting := f.AddInput(i18n.T("mail.greeting"), "", old.Greeting, false, maxHostName)
 	fields := map[string]*form.Input{"host": host, "port": port, "password": password, "greeting": greeting}
-	messages := map[string]string{"host": "mail.bad_host", "port": "mail.bad_port", "password": "mail.bad_password", "greeting": "mail.bad_host"}
+	messages := map[string]string{
+		"host":     "mail.bad_host",
+		"port":     "mail.bad_port",
+		"password": "mail.bad_password",
+		"greeting": "mail.bad_host",
+	}
 	f.Save = func() error {
-		in := protocol.MailSettings{Host: host.Value(), From: from.Value(), User: user.Value(), Password: password.Field.Text(), Greeting: greeting.Value()}
+		in := protocol.MailSettings{
+			Host:     host.Value(),
+			From:     from.Value(),
+			User:     user.Value(),
+			Password: password.Field.Text(),
+			Greeting: greeting.Value(),
+		}
 		in.Port, _ = strconv.Atoi(port.Value()) // the server rejects 0
 		if in.Host == old.Host {
 			in.Certificate = old.Certificate
 		}
-		done := f.BeginRequest(func() { p.test.Clear(); p.settings.Reload() })
+		done := f.BeginRequest(func() {
+			p.test.Clear()
+			p.settings.Reload()
+		})
 		p.host.Send(protocol.SaveMailSettings.With(in).Call, func(err error) {
 			if refusal, ok := errors.AsType[*session.Error](err); ok && fields[refusal.Detail] != nil {
 				f.SetBusy(false)

@@ -25,7 +25,11 @@ func showMailForm(b harness) {
 }
 
 func showUntrustedMailServer(b harness) {
-	b.Fake.MailTest = protocol.MailTestResult{Code: protocol.MailCertificateUntrusted, ServerReply: "x509: certificate signed by unknown authority", Certificate: sampleCertificate}
+	b.Fake.MailTest = protocol.MailTestResult{
+		Code:        protocol.MailCertificateUntrusted,
+		ServerReply: "x509: certificate signed by unknown authority",
+		Certificate: sampleCertificate,
+	}
 	showMailPage(b)
 	uitest.TapText(b.Canvas, i18n.T("mail.test"))
 	b.TextFieldAt(0).SetText(b.TextFieldAt(0).Text() + "vp@hailam.gov.vn")
@@ -100,8 +104,14 @@ func TestMailPagesFitPhone(t *testing.T) {
 func TestMailScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	suite.TakeScreenshot(t, "mail-form", fakeWithHealthyServer, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showMailForm)
-	suite.TakeScreenshot(t, "mail-untrusted-phone-dark", fakeWithHealthyServer, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.DarkTheme, showUntrustedMailServer)
-	suite.TakeScreenshot(t, "mail-en-200", fakeWithHealthyServer, desktest.WideWindowSize, i18n.English, desktest.LargeTextTheme, showMailPage)
+	suite.TakeScreenshot(
+		t, "mail-untrusted-phone-dark", fakeWithHealthyServer, desktest.PhoneWindowSize, i18n.Vietnamese,
+		desktest.DarkTheme, showUntrustedMailServer,
+	)
+	suite.TakeScreenshot(
+		t, "mail-en-200", fakeWithHealthyServer, desktest.WideWindowSize, i18n.English, desktest.LargeTextTheme,
+		showMailPage,
+	)
 }
 
 func TestMailPageSaysWhyEmailsWait(t *testing.T) {

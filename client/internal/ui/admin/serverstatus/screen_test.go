@@ -23,15 +23,50 @@ func fakeWithProblems() *desktest.Fake {
 		return d
 	}
 	r.RoomDevices = protocol.AllDevices{Program: "phonghop-server 1.2", Devices: []protocol.DeviceState{
-		device("d", "lan", "vp-may-03", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Current: true}, Online: true, Seen: at, Program: "phonghop 1.2", System: protocol.SystemWindows, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 14}}),
-		device("c", "ha", "Máy tính bảng 12", protocol.DeviceState{Online: true, Seen: at, Program: "phonghop 1.1", System: protocol.SystemAndroid, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 11}}),
-		device("f", "minh", "Chrome", protocol.DeviceState{Online: true, Seen: at, Program: "phonghop 1.2", System: protocol.SystemIOS, Browser: true, DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 14}}),
-		device("e", "hung", "", protocol.DeviceState{Seen: at.Add(-19 * 24 * time.Hour), Program: "phonghop 1.2", System: protocol.SystemLinux, DeviceReport: protocol.DeviceReport{Documents: 9, Ready: 4, Full: true}}),
+		device("d", "lan", "vp-may-03", protocol.DeviceState{
+			SignedInDevice: protocol.SignedInDevice{Current: true},
+			Online:         true,
+			Seen:           at,
+			Program:        "phonghop 1.2",
+			System:         protocol.SystemWindows,
+			DeviceReport:   protocol.DeviceReport{Documents: 14, Ready: 14},
+		}),
+		device("c", "ha", "Máy tính bảng 12", protocol.DeviceState{
+			Online:       true,
+			Seen:         at,
+			Program:      "phonghop 1.1",
+			System:       protocol.SystemAndroid,
+			DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 11},
+		}),
+		device("f", "minh", "Chrome", protocol.DeviceState{
+			Online:       true,
+			Seen:         at,
+			Program:      "phonghop 1.2",
+			System:       protocol.SystemIOS,
+			Browser:      true,
+			DeviceReport: protocol.DeviceReport{Documents: 14, Ready: 14},
+		}),
+		device("e", "hung", "", protocol.DeviceState{
+			Seen:         at.Add(-19 * 24 * time.Hour),
+			Program:      "phonghop 1.2",
+			System:       protocol.SystemLinux,
+			DeviceReport: protocol.DeviceReport{Documents: 9, Ready: 4, Full: true},
+		}),
 		device("a", "ha", "Máy tính bảng 3", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Wipe: protocol.WipeModeAll}}),
 	}}
 	r.ServerLogResult = protocol.ServerLog{Since: at.Add(-30 * time.Hour), Lines: []protocol.LogEntry{
-		{At: at.Add(-time.Hour), Error: true, Message: "backup failed", Details: "folder: /media/backup · fix: reconnect the disk or share, or create the folder; the server retries every few minutes", Count: 3},
-		{At: at.Add(-30 * time.Hour), Message: "LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work", Count: 1},
+		{
+			At:      at.Add(-time.Hour),
+			Error:   true,
+			Message: "backup failed",
+			Details: "folder: /media/backup · fix: reconnect the disk or share, or create the folder; the server retries every few minutes",
+			Count:   3,
+		},
+		{
+			At:      at.Add(-30 * time.Hour),
+			Message: "LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work",
+			Count:   1,
+		},
 	}}
 	return r
 }
@@ -50,7 +85,13 @@ func TestDeviceProblems(t *testing.T) {
 	for _, d := range r.RoomDevices.Devices {
 		got[d.ID] = deviceProblems(r.RoomDevices.Program, d)
 	}
-	for id, want := range map[string][]string{"a": nil, "c": {problemMissingDocuments, problemVersionMismatch}, "d": nil, "e": {problemStorageFull}, "f": nil} {
+	for id, want := range map[string][]string{
+		"a": nil,
+		"c": {problemMissingDocuments, problemVersionMismatch},
+		"d": nil,
+		"e": {problemStorageFull},
+		"f": nil,
+	} {
 		if !slices.Equal(got[id], want) {
 			t.Errorf("%s: %q, want %q", id, got[id], want)
 		}
@@ -74,7 +115,10 @@ func TestSignOutDevice(t *testing.T) {
 			t.Error("no confirmation is shown")
 		}
 		b.PressButton(i18n.T("signin.sign_out"))
-		r.RoomDevices.Devices = slices.DeleteFunc(slices.Clone(r.RoomDevices.Devices), func(d protocol.DeviceState) bool { return d.ID == "c" })
+		r.RoomDevices.Devices = slices.DeleteFunc(
+			slices.Clone(r.RoomDevices.Devices),
+			func(d protocol.DeviceState) bool { return d.ID == "c" },
+		)
 		r.PendingCallbacks[0](nil)
 		b.AssertCalls("DELETE /v1/people/ha/devices/c/sign-in")
 		if len(r.RequestsTo(protocol.ListDevices)) != 2 {

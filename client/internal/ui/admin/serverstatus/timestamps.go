@@ -65,5 +65,10 @@ func (p *trustPage) openTimestampForm() {
 			})
 		return nil
 	}
-	f.Open(i18n.T("trust.timestamps"), i18n.T("trust.timestamps_save"), widget.NewText(i18n.T("trust.timestamps_help"), widget.StyleSecondary), address.Field)
+	f.Open(
+		i18n.T("trust.timestamps"),
+		i18n.T("trust.timestamps_save"),
+		widget.NewText(i18n.T("trust.timestamps_help"), widget.StyleSecondary),
+		address.Field,
+	)
 }

@@ -54,8 +54,11 @@ func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]desk.Fi
 }
 
 func (p *trustPage) list() section.Listing {
-	l := section.Listing{Notes: slices.Concat(p.trust.Status(), p.buildResultBanner(), p.timestampNotes()), Columns: []table.Column{section.Column("trust.name", 220, 2),
-		section.Filter("audit.topic", 170, 0), section.Column("audit.column.detail", 220, 2), section.Column("schedule.state", 160, 0)}}
+	l := section.Listing{
+		Notes: slices.Concat(p.trust.Status(), p.buildResultBanner(), p.timestampNotes()),
+		Columns: []table.Column{section.Column("trust.name", 220, 2),
+			section.Filter("audit.topic", 170, 0), section.Column("audit.column.detail", 220, 2), section.Column("schedule.state", 160, 0)},
+	}
 	if p.trust.IsLoaded {
 		l.Empty = widget.EmptyState(icons.ShieldCheck, i18n.T("trust.no_certificates"), i18n.T("trust.help"), nil)
 	}
@@ -69,7 +72,10 @@ func (p *trustPage) list() section.Listing {
 		if e.ValidUntil.IsZero() || !e.ValidUntil.Before(p.host.Now()) {
 			overdue = ""
 		}
-		l.Rows = append(l.Rows, table.Row{ID: e.ID, Cells: []table.Cell{{Text: e.Name}, {Text: kind}, {Text: entrySummary(e)}, table.ChipCell(overdue, widget.ChipNegative)}})
+		l.Rows = append(l.Rows, table.Row{
+			ID:    e.ID,
+			Cells: []table.Cell{{Text: e.Name}, {Text: kind}, {Text: entrySummary(e)}, table.ChipCell(overdue, widget.ChipNegative)},
+		})
 	}
 	if address := p.trust.Value.TimestampServer; address != "" || len(l.Rows) > 0 {
 		l.Rows = append(l.Rows, timestampServerRow(address))
@@ -83,7 +89,9 @@ func (p *trustPage) buildResultBanner() []fyne.CanvasObject {
 	case p.isSaving:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("trust.saving"), "", nil)}
 	case p.changeErr != nil:
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Join(": ", p.failedFile, trustErrorText(p.changeErr)), "", nil)}
+		return []fyne.CanvasObject{
+			widget.NewBanner(widget.BannerError, i18n.Join(": ", p.failedFile, trustErrorText(p.changeErr)), "", nil),
+		}
 	case p.wasSaved:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerSuccess, i18n.T("trust.saved"), "", nil)}
 	}
@@ -92,8 +100,11 @@ func (p *trustPage) buildResultBanner() []fyne.CanvasObject {
 
 // rejectionKeys maps the reasons for which the server rejects a file to translation keys.
 var rejectionKeys = map[string]string{
-	protocol.TrustRejectedFormat: "trust.rejected_format", protocol.TrustRejectedIssuer: "trust.rejected_issuer", protocol.TrustRejectedOlder: "trust.rejected_older",
-	protocol.TrustRejectedDelta: "trust.rejected_delta", protocol.TrustRejectedLimit: "refusal.too_many",
+	protocol.TrustRejectedFormat: "trust.rejected_format",
+	protocol.TrustRejectedIssuer: "trust.rejected_issuer",
+	protocol.TrustRejectedOlder:  "trust.rejected_older",
+	protocol.TrustRejectedDelta:  "trust.rejected_delta",
+	protocol.TrustRejectedLimit:  "refusal.too_many",
 }
 
 func trustErrorText(err error) string {
@@ -111,7 +122,11 @@ func entrySummary(e protocol.TrustEntry) string {
 	if e.Kind == protocol.TrustRevocationList {
 		return i18n.T("trust.list_summary", datefmt.Date(e.ValidFrom.In(workday.VietnamTimeZone)), i18n.FormatNumber(e.RevokedCount))
 	}
-	return i18n.T("trust.validity", datefmt.Date(e.ValidFrom.In(workday.VietnamTimeZone)), datefmt.Date(e.ValidUntil.In(workday.VietnamTimeZone)))
+	return i18n.T(
+		"trust.validity",
+		datefmt.Date(e.ValidFrom.In(workday.VietnamTimeZone)),
+		datefmt.Date(e.ValidUntil.In(workday.VietnamTimeZone)),
+	)
 }
 
 // openEntry shows the details of an entry, and lets the user remove it.
@@ -129,16 +144,33 @@ func (p *trustPage) openEntry(id string) {
 		if e.Kind == protocol.TrustCertificate {
 			title = i18n.T("trust.certificates")
 			effect = i18n.T("trust.remove_certificate_help")
-			objects = append(objects, widget.NewText(i18n.T("trust.issuer", e.Issuer), widget.StyleBody),
-				widget.NewText(i18n.T("trust.fingerprint"), widget.StyleSecondary), widget.NewText(deskui.FormatFingerprint(e.ID), widget.StyleBody))
+			objects = append(objects,
+				widget.NewText(i18n.T("trust.issuer", e.Issuer), widget.StyleBody),
+				widget.NewText(i18n.T("trust.fingerprint"), widget.StyleSecondary),
+				widget.NewText(deskui.FormatFingerprint(e.ID), widget.StyleBody),
+			)
 		} else if !e.ValidUntil.IsZero() {
-			objects = append(objects, widget.NewText(i18n.T("trust.next_list", datefmt.Date(e.ValidUntil.In(workday.VietnamTimeZone))), widget.StyleBody))
+			objects = append(objects, widget.NewText(
+				i18n.T("trust.next_list", datefmt.Date(e.ValidUntil.In(workday.VietnamTimeZone))),
+				widget.StyleBody,
+			))
 		}
 		if e.FromFolder {
-			return pane.FormLayout(title, h.Back, nil, append(objects, widget.NewText(i18n.T("trust.from_folder"), widget.StyleSecondary))...)
+			return pane.FormLayout(
+				title,
+				h.Back,
+				nil,
+				append(objects, widget.NewText(i18n.T("trust.from_folder"), widget.StyleSecondary))...,
+			)
 		}
 		remove := widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, func() {
-			h.Confirm(widget.Confirmation{Title: i18n.T("trust.remove_ask", e.Name), HelpText: effect, YesLabel: i18n.T("trust.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
+			h.Confirm(widget.Confirmation{
+				Title:       i18n.T("trust.remove_ask", e.Name),
+				HelpText:    effect,
+				YesLabel:    i18n.T("trust.remove"),
+				NoLabel:     i18n.T("common.cancel"),
+				Destructive: true,
+			}, func() {
 				h.Back()
 				pane.Fetch(h, protocol.RemoveSignatureTrust.At(e.ID), p.beginChange("", nil))
 			})

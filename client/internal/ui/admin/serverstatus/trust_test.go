@@ -19,9 +19,31 @@ const governmentCA = "CA phục vụ các cơ quan Nhà nước G2"
 func sampleTrustEntries() []protocol.TrustEntry {
 	year := func(y int) time.Time { return time.Date(y, 3, 9, 0, 0, 0, 0, time.UTC) }
 	return []protocol.TrustEntry{
-		{ID: strings.Repeat("9f86d081", 8), Kind: protocol.TrustCertificate, Name: governmentCA, Issuer: "RootCA chuyên dùng Chính phủ G2", ValidFrom: year(2018), ValidUntil: year(2038)},
-		{ID: strings.Repeat("60303ae2", 8), Kind: protocol.TrustCertificate, Name: "CA cũ", Issuer: "CA cũ", ValidFrom: year(2010), ValidUntil: year(2025), FromFolder: true},
-		{ID: "list", Kind: protocol.TrustRevocationList, Name: governmentCA, ValidFrom: year(2026), ValidUntil: year(2026).AddDate(0, 0, 7), RevokedCount: 48210},
+		{
+			ID:         strings.Repeat("9f86d081", 8),
+			Kind:       protocol.TrustCertificate,
+			Name:       governmentCA,
+			Issuer:     "RootCA chuyên dùng Chính phủ G2",
+			ValidFrom:  year(2018),
+			ValidUntil: year(2038),
+		},
+		{
+			ID:         strings.Repeat("60303ae2", 8),
+			Kind:       protocol.TrustCertificate,
+			Name:       "CA cũ",
+			Issuer:     "CA cũ",
+			ValidFrom:  year(2010),
+			ValidUntil: year(2025),
+			FromFolder: true,
+		},
+		{
+			ID:           "list",
+			Kind:         protocol.TrustRevocationList,
+			Name:         governmentCA,
+			ValidFrom:    year(2026),
+			ValidUntil:   year(2026).AddDate(0, 0, 7),
+			RevokedCount: 48210,
+		},
 	}
 }
 
@@ -104,7 +126,16 @@ func TestTrustPagesFitPhone(t *testing.T) {
 
 func TestTrustScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	suite.TakeScreenshot(t, "trust", fakeWithHealthyServer, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showTrustPage)
-	suite.TakeScreenshot(t, "trust-phone-en-dark", fakeWithHealthyServer, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, showTrustPage)
-	suite.TakeScreenshot(t, "trust-certificate-200", fakeWithHealthyServer, desktest.WideWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, showTrustedCertificate)
+	suite.TakeScreenshot(
+		t, "trust", fakeWithHealthyServer, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme,
+		showTrustPage,
+	)
+	suite.TakeScreenshot(
+		t, "trust-phone-en-dark", fakeWithHealthyServer, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme,
+		showTrustPage,
+	)
+	suite.TakeScreenshot(
+		t, "trust-certificate-200", fakeWithHealthyServer, desktest.WideWindowSize, i18n.Vietnamese,
+		desktest.LargeTextTheme, showTrustedCertificate,
+	)
 }

@@ -59,8 +59,10 @@ func (s *screen) list() section.Listing {
 		if t.ReportKind == "" && s.all.IsLoaded {
 			file = table.Cell{Text: i18n.T("official.own_usual"), Color: theme.SecondaryTextColor}
 		}
-		l.Rows = append(l.Rows, table.Row{ID: kind, Cells: []table.Cell{{Text: i18n.T("official.kind." + kind), Color: theme.AccentColor}, file,
-			{Text: t.UploaderName}, section.TimeCell(t.UploadedAt)}})
+		l.Rows = append(l.Rows,
+			table.Row{ID: kind, Cells: []table.Cell{{Text: i18n.T("official.kind." + kind), Color: theme.AccentColor}, file,
+				{Text: t.UploaderName}, section.TimeCell(t.UploadedAt)}},
+		)
 	}
 	return l
 }
@@ -75,7 +77,9 @@ func (s *screen) build(kind string) fyne.CanvasObject {
 	chooseKey := "official.own_choose"
 	actions := widget.NewWrappingRow(theme.Gap)
 	if s.host.Save != nil {
-		actions.Add(section.Button("official.own_sample", icons.Download, func() { s.host.Download(protocol.GetSampleTemplate.At(kind), "", s.showResult) }))
+		actions.Add(section.Button("official.own_sample", icons.Download, func() {
+			s.host.Download(protocol.GetSampleTemplate.At(kind), "", s.showResult)
+		}))
 	}
 	if t.ReportKind != "" {
 		chooseKey = "official.own_replace"
@@ -99,8 +103,12 @@ func (s *screen) build(kind string) fyne.CanvasObject {
 }
 
 func (s *screen) confirmDeletion(t protocol.OfficialTemplate) {
-	ask := widget.Confirmation{Title: i18n.T("units.delete_ask", t.Name), YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"),
-		Destructive: true}
+	ask := widget.Confirmation{
+		Title:       i18n.T("units.delete_ask", t.Name),
+		YesLabel:    i18n.T("common.delete"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}
 	s.host.Confirm(ask, func() { s.host.Send(protocol.DeleteTemplate.At(t.ReportKind).Call, s.showResult) })
 }
 

@@ -52,8 +52,11 @@ func TestTemplateIsSampledUploadedAndDeleted(t *testing.T) {
 
 func TestRejectedTemplateIsExplained(t *testing.T) {
 	const fields = "{{tới dự}} {{địa chỉ}}"
-	for key, err := range map[string]*session.Error{"official.own_unknown": {Code: protocol.CodeInvalid, Detail: protocol.UnknownTemplateFieldsPrefix + fields},
-		"official.own_doc": {Code: "libreoffice_missing"}, "official.own_none": {Code: protocol.CodeInvalid, Detail: "template"}} {
+	for key, err := range map[string]*session.Error{
+		"official.own_unknown": {Code: protocol.CodeInvalid, Detail: protocol.UnknownTemplateFieldsPrefix + fields},
+		"official.own_doc":     {Code: "libreoffice_missing"},
+		"official.own_none":    {Code: protocol.CodeInvalid, Detail: "template"},
+	} {
 		suite.Run(t, desktest.DraftMeetingView(), func(b desktest.Harness[*office]) {
 			b.UI.err = err
 			openNotice(b)

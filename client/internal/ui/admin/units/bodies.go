@@ -35,13 +35,22 @@ func (up *Pages) Bodies() *section.View {
 
 func (up *Pages) listBodies() section.Listing {
 	l := section.Listing{Empty: widget.EmptyState(icons.Vote, i18n.T("bodies.title"), i18n.T("bodies.help"), nil), Columns: []table.Column{
-		section.Column("bodies.name", 220, 2), section.Column("bodies.member", 200, 0), section.Column("units.host", 160, 1), section.Column("bodies.rules", 160, 1)}}
+		section.Column("bodies.name", 220, 2),
+		section.Column("bodies.member", 200, 0),
+		section.Column("units.host", 160, 1),
+		section.Column("bodies.rules", 160, 1),
+	}}
 	v := up.service.Org()
 	for _, b := range v.Room.Org.SortedBodies() {
 		count := CountMembers(v.Room, b.ID, v.Me.Today)
 		members := table.Cell{Text: i18n.N("bodies.members", count)}
 		if count < 2 && !b.Dissolved {
-			members = table.Cell{Text: i18n.T("bodies.add_members"), Icon: icons.Plus, Color: theme.AccentColor, OnPress: func() { up.AddMembers(b.ID) }}
+			members = table.Cell{
+				Text:    i18n.T("bodies.add_members"),
+				Icon:    icons.Plus,
+				Color:   theme.AccentColor,
+				OnPress: func() { up.AddMembers(b.ID) },
+			}
 		}
 		var rules []string
 		for _, id := range b.Rules {
@@ -83,8 +92,12 @@ func (up *Pages) openBody(id org.BodyID) *page {
 			rows[i] = personRow(v, i, m.Person, i18n.T(roleKeys[m.Role]), m.Period)
 		}
 		return p.layout(b.Name, up.host.Back, nil, section.Note(i18n.N("bodies.members", CountMembers(v.Room, id, v.Me.Today))),
-			widget.NewWrappingRow(theme.Gap, section.Button("bodies.add_members", icons.Plus, func() { p.addMembers(v, id) }),
-				section.Button("issuer.title", icons.FileText, func() { up.openDefaults(id) }), section.Button("common.edit", icons.Pencil, func() { up.editBody(b) })),
+			widget.NewWrappingRow(
+				theme.Gap,
+				section.Button("bodies.add_members", icons.Plus, func() { p.addMembers(v, id) }),
+				section.Button("issuer.title", icons.FileText, func() { up.openDefaults(id) }),
+				section.Button("common.edit", icons.Pencil, func() { up.editBody(b) }),
+			),
 			personTable(rows, func(i int) { up.editMembership(v, id, members[i]) }))
 	})
 }
@@ -101,17 +114,24 @@ func (p *page) addMembers(v admin.OrgView, id org.BodyID) {
 	offer := func(person meeting.PersonID) bool {
 		return !slices.ContainsFunc(held[person], func(m org.Membership) bool { return m.Until == "" })
 	}
-	deskui.PickPeople(p.host, i18n.T("bodies.add_members_of", v.Room.Org.Bodies[id].Name), v.Room, offer, nil, func(people []meeting.PersonID) {
-		p.service.ChangeOrg(p.changeBody(id, func(b *org.Body) {
-			for _, person := range people {
-				next := org.Membership{Person: person, Period: org.Period{From: v.Me.Today}}
-				for _, m := range held[person] {
-					next.From = max(next.From, m.Until.AddDays(1))
+	deskui.PickPeople(
+		p.host,
+		i18n.T("bodies.add_members_of", v.Room.Org.Bodies[id].Name),
+		v.Room,
+		offer,
+		nil,
+		func(people []meeting.PersonID) {
+			p.service.ChangeOrg(p.changeBody(id, func(b *org.Body) {
+				for _, person := range people {
+					next := org.Membership{Person: person, Period: org.Period{From: v.Me.Today}}
+					for _, m := range held[person] {
+						next.From = max(next.From, m.Until.AddDays(1))
+					}
+					b.Members = append(b.Members, next)
 				}
-				b.Members = append(b.Members, next)
-			}
-		}), p.onResult(nil))
-	})
+			}), p.onResult(nil))
+		},
+	)
 }
 
 func (up *Pages) editMembership(v admin.OrgView, id org.BodyID, m org.Membership) {
@@ -122,7 +142,9 @@ func (up *Pages) editMembership(v admin.OrgView, id org.BodyID, m org.Membership
 	dates, readPeriod := addPeriodInputs(f, m.Period)
 	replace := func(with ...org.Membership) org.Change {
 		return up.changeBody(id, func(b *org.Body) {
-			b.Members = append(slices.DeleteFunc(b.Members, func(x org.Membership) bool { return x == m || slices.Contains(with, x) }), with...)
+			b.Members = append(slices.DeleteFunc(b.Members, func(x org.Membership) bool {
+				return x == m || slices.Contains(with, x)
+			}), with...)
 		})
 	}
 	f.NonTextControlValues = func() any { return role.Selected() }
@@ -130,7 +152,14 @@ func (up *Pages) editMembership(v admin.OrgView, id org.BodyID, m org.Membership
 		up.service.ChangeOrg(replace(org.Membership{Person: m.Person, Role: role.Selected(), Period: readPeriod()}), f.BeginRequest(nil))
 		return nil
 	}
-	f.Open(v.Room.Org.Bodies[id].Name, i18n.T("common.save"), widget.NewText(name, widget.StyleHeading), role.Field, dates, up.deleteButton(f, name, func() org.Change { return replace() }))
+	f.Open(
+		v.Room.Org.Bodies[id].Name,
+		i18n.T("common.save"),
+		widget.NewText(name, widget.StyleHeading),
+		role.Field,
+		dates,
+		up.deleteButton(f, name, func() org.Change { return replace() }),
+	)
 }
 
 // OpenBody opens the form of a body, which also chooses its voting rules.
@@ -142,10 +171,20 @@ func (up *Pages) editBody(b org.Body) {
 	id := cmp.Or(b.ID, org.BodyID(uuid.NewString()))
 	f := form.New(up.host, "body", string(b.ID))
 	name := f.AddInput(i18n.T("bodies.name"), i18n.T("bodies.name_hint"), b.Name, true, org.MaxText)
-	unit := deskui.NewIDDropDown(i18n.T("units.host"), append([]org.UnitID{""}, deskui.ActiveUnits(room.Org, b.Unit)...), b.Unit, deskui.UnitOption(room.Org, i18n.T("units.not_chosen")))
+	unit := deskui.NewIDDropDown(
+		i18n.T("units.host"),
+		append([]org.UnitID{""}, deskui.ActiveUnits(room.Org, b.Unit)...),
+		b.Unit,
+		deskui.UnitOption(room.Org, i18n.T("units.not_chosen")),
+	)
 	council := form.NewOptionGroup(true, []string{i18n.T("bodies.is_council")}, map[bool]int{true: 0, false: -1}[b.IsCouncil])
 	dissolved := dissolvedOption(b.Dissolved)
-	objects := []fyne.CanvasObject{name.Object(), unit.Field, widget.NewWrappingRow(0, council.Buttons[0]), form.NewControlLabel(i18n.T("bodies.rules"))}
+	objects := []fyne.CanvasObject{
+		name.Object(),
+		unit.Field,
+		widget.NewWrappingRow(0, council.Buttons[0]),
+		form.NewControlLabel(i18n.T("bodies.rules")),
+	}
 	rules := room.SortedVotingRules()
 	boxes := map[roster.RuleID]*form.OptionGroup{}
 	for _, r := range rules {
@@ -178,7 +217,11 @@ func (up *Pages) editBody(b org.Body) {
 		f.Open(i18n.T("bodies.add"), i18n.T("common.add"), objects...)
 		return
 	}
-	f.Open(b.Name, i18n.T("common.save"), append(objects, dissolved.Object(i18n.T("schedule.state")), up.deleteButton(f, b.Name, func() org.Change {
-		return org.Change{RemovedBodies: []org.BodyID{id}}
-	}))...)
+	f.Open(
+		b.Name,
+		i18n.T("common.save"),
+		append(objects, dissolved.Object(i18n.T("schedule.state")), up.deleteButton(f, b.Name, func() org.Change {
+			return org.Change{RemovedBodies: []org.BodyID{id}}
+		}))...,
+	)
 }

@@ -24,7 +24,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var unitRoleKeys = map[protocol.UnitRole]string{"": "units.all", protocol.UnitHosts: "units.hosts", protocol.UnitAttends: "units.attends", protocol.UnitPrepares: "units.prepares"}
+var unitRoleKeys = map[protocol.UnitRole]string{
+	"":                    "units.all",
+	protocol.UnitHosts:    "units.hosts",
+	protocol.UnitAttends:  "units.attends",
+	protocol.UnitPrepares: "units.prepares",
+}
 
 // calendar is the page with a unit's meetings.
 type calendar struct {
@@ -109,8 +114,12 @@ func (c *calendar) filters(structure org.State) fyne.CanvasObject {
 			phaseKeys = append(phaseKeys, key)
 		}
 	}
-	role := deskui.NewIDDropDown(i18n.T("units.role"), []protocol.UnitRole{"", protocol.UnitHosts, protocol.UnitAttends, protocol.UnitPrepares}, c.role,
-		func(r protocol.UnitRole) input.MenuOption { return input.MenuOption{Label: i18n.T(unitRoleKeys[r])} })
+	role := deskui.NewIDDropDown(
+		i18n.T("units.role"),
+		[]protocol.UnitRole{"", protocol.UnitHosts, protocol.UnitAttends, protocol.UnitPrepares},
+		c.role,
+		func(r protocol.UnitRole) input.MenuOption { return input.MenuOption{Label: i18n.T(unitRoleKeys[r])} },
+	)
 	body := deskui.NewIDDropDown(i18n.T("bodies.title"), bodies, c.body,
 		func(id org.BodyID) input.MenuOption {
 			return input.MenuOption{Label: cmp.Or(structure.Bodies[id].Name, i18n.T("units.all"))}
@@ -146,7 +155,11 @@ func (c *calendar) invitationCards(p *page, v admin.OrgView, m admin.UnitMeeting
 	for _, unit := range slices.Sorted(maps.Keys(m.Invitations)) {
 		named := m.Invitations[unit]
 		unitName := v.Room.Org.Units[unit].Name
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.Send}, Title: i18n.T("units.invited", unitName), Subtitle: deskui.PersonNames(v.Room, named)}
+		data := widget.CardData{
+			Badge:    widget.Badge{Icon: icons.Send},
+			Title:    i18n.T("units.invited", unitName),
+			Subtitle: deskui.PersonNames(v.Room, named),
+		}
 		if withMeeting {
 			data.Subtitle = i18n.Join("\n", i18n.JoinWithDots(i18n.FormatTimeRange(m.Starts, m.Ends), data.Title), data.Subtitle)
 			data.Title = m.Title
@@ -215,7 +228,9 @@ func (c *calendar) openMeeting(id string) {
 			}
 		}
 		if slices.Contains(m.Roles, meeting.Secretary) {
-			objects = append(objects, widget.NewWrappingRow(0, section.Button("common.open", icons.Calendar, func() { c.links.OpenMeeting(id) })))
+			objects = append(objects, widget.NewWrappingRow(0, section.Button("common.open", icons.Calendar, func() {
+				c.links.OpenMeeting(id)
+			})))
 		}
 		return p.layout(i18n.T("units.calendar"), c.host.Back, nil, append(objects, c.invitationCards(p, v, m, false)...)...)
 	})

@@ -44,7 +44,10 @@ func (up *Pages) Office(rename func()) *section.View {
 			section.Whole("units.title", 200, 1), section.Whole("letterhead.title", 200, 2)}}
 		for _, id := range deskui.ActiveUnits(room.Org, "") {
 			if u := room.Org.Units[id]; len(u.Letterhead.Name) > 0 {
-				l.Rows = append(l.Rows, table.Row{ID: string(id), Cells: []table.Cell{{Text: u.Name}, {Text: strings.ReplaceAll(letterheadText(u.Letterhead), "\n", " · ")}}})
+				l.Rows = append(l.Rows, table.Row{
+					ID:    string(id),
+					Cells: []table.Cell{{Text: u.Name}, {Text: strings.ReplaceAll(letterheadText(u.Letterhead), "\n", " · ")}},
+				})
 			}
 		}
 		name := widget.NewWrappingRow(theme.Gap, widget.NewText(i18n.Join(": ", i18n.T("desk.room_name"), room.Name), widget.StyleBody),
@@ -74,9 +77,12 @@ func (up *Pages) Issuing() *section.View {
 }
 
 func (up *Pages) listDefaults() section.Listing {
-	l := section.Listing{Empty: widget.EmptyState(icons.FileText, i18n.T("issuer.not_set"), i18n.T("setup.help"), nil), Columns: []table.Column{
-		section.Filter("lists.documents", 170, 1), section.Filter("bodies.title", 170, 1), section.Column("issuer.symbol", 120, 0),
-		section.Column("issuer.issuer", 170, 1), section.Whole("issuer.signer", 190, 0)}}
+	l := section.Listing{
+		Empty: widget.EmptyState(icons.FileText, i18n.T("issuer.not_set"), i18n.T("setup.help"), nil),
+		Columns: []table.Column{
+			section.Filter("lists.documents", 170, 1), section.Filter("bodies.title", 170, 1), section.Column("issuer.symbol", 120, 0),
+			section.Column("issuer.issuer", 170, 1), section.Whole("issuer.signer", 190, 0)},
+	}
 	room := up.service.Org().Room
 	for _, b := range slices.DeleteFunc(room.Org.SortedBodies(), func(b org.Body) bool { return b.Dissolved }) {
 		for _, kind := range official.AllKinds() {
@@ -90,8 +96,10 @@ func (up *Pages) listDefaults() section.Listing {
 			case signer.Text == "":
 				signer = table.ChipCell(i18n.T("issuer.needs_signer"), widget.ChipWaiting)
 			}
-			l.Rows = append(l.Rows, table.Row{ID: string(kind) + " " + string(b.ID), Cells: []table.Cell{nameCell(kind.Title(), false), {Text: b.Name},
-				{Text: value.Symbol}, {Text: room.Org.Units[value.Issuer].Name}, signer}})
+			l.Rows = append(l.Rows,
+				table.Row{ID: string(kind) + " " + string(b.ID), Cells: []table.Cell{nameCell(kind.Title(), false), {Text: b.Name},
+					{Text: value.Symbol}, {Text: room.Org.Units[value.Issuer].Name}, signer}},
+			)
 		}
 	}
 	return l
@@ -109,7 +117,9 @@ var setupSigners = []struct {
 
 // onlyHolder returns the person with a title, or "" unless there is exactly one. It only fills in a form that a person confirms.
 func onlyHolder(people []device.PersonRow, title *regexp.Regexp) meeting.PersonID {
-	holders := slices.DeleteFunc(slices.Clone(people), func(p device.PersonRow) bool { return !title.MatchString(text.LowerWithoutAccents(p.FullPosition())) })
+	holders := slices.DeleteFunc(slices.Clone(people), func(p device.PersonRow) bool {
+		return !title.MatchString(text.LowerWithoutAccents(p.FullPosition()))
+	})
 	if len(holders) != 1 {
 		return ""
 	}
@@ -139,8 +149,13 @@ func (up *Pages) OpenSetup() {
 		objects = append(objects, d.Field)
 	}
 	f.Save = func() error {
-		up.openProposal(f, official.Office{Level: level.Selected(), Place: withoutLevel(place.Value(), level.Selected()),
-			Chairman: signers[0].Selected(), CouncilChairman: signers[1].Selected(), HeadOfOffice: signers[2].Selected()})
+		up.openProposal(f, official.Office{
+			Level:           level.Selected(),
+			Place:           withoutLevel(place.Value(), level.Selected()),
+			Chairman:        signers[0].Selected(),
+			CouncilChairman: signers[1].Selected(),
+			HeadOfOffice:    signers[2].Selected(),
+		})
 		return nil
 	}
 	f.Open(i18n.T("setup.title"), i18n.T("setup.propose"), objects...)
@@ -161,7 +176,10 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 		change := office.Propose(v.Room.Org)
 		room := v.Room
 		room.Org = org.Apply(room.Org, change)
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.confirm_help"), widget.StyleSecondary), section.Heading(i18n.T("letterhead.title"))}
+		objects := []fyne.CanvasObject{
+			widget.NewText(i18n.T("setup.confirm_help"), widget.StyleSecondary),
+			section.Heading(i18n.T("letterhead.title")),
+		}
 		objects = append(proposalWarnings(office, v.Room.Org), objects...)
 		for _, u := range change.Units {
 			details := letterheadText(u.Letterhead)
@@ -248,7 +266,9 @@ func (up *Pages) openDefaults(id org.BodyID) {
 		b := v.Room.Org.Bodies[id]
 		other := fyne.CanvasObject(widget.NewText(i18n.T("issuer.serves_others"), widget.StyleSecondary))
 		if !b.IssuesForOtherMeetings {
-			other = widget.NewWrappingRow(theme.Gap, section.Button("issuer.serve_others", icons.Check, func() { p.useForOtherMeetings(id) }))
+			other = widget.NewWrappingRow(theme.Gap, section.Button("issuer.serve_others", icons.Check, func() {
+				p.useForOtherMeetings(id)
+			}))
 		}
 		objects := []fyne.CanvasObject{widget.NewText(b.Name, widget.StyleHeading), other}
 		for _, kind := range official.AllKinds() {
@@ -256,7 +276,12 @@ func (up *Pages) openDefaults(id org.BodyID) {
 			if value, ok := b.Documents[org.DocumentKind(kind)]; ok {
 				summary = issuingform.Summary(v.Room, value)
 			}
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: kind.Title(), Subtitle: summary, ShowChevron: true},
+			objects = append(objects, widget.NewCard(widget.CardData{
+				Badge:       widget.Badge{Icon: icons.FileText},
+				Title:       kind.Title(),
+				Subtitle:    summary,
+				ShowChevron: true,
+			},
 				func() { up.editDefault(v.Room, b, kind) }))
 		}
 		if b.IssuesForOtherMeetings && v.MayManage("") {

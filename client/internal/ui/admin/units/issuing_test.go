@@ -58,8 +58,13 @@ func TestEditingADefault(t *testing.T) {
 		b.PressButton(i18n.T("common.save"))
 		want := structure.Bodies["committee"]
 		want.Documents = maps.Clone(want.Documents)
-		want.Documents["notice"] = org.Issuing{Issuer: "commune", Symbol: "TB-UBND", Signer: "hanh", Recipients: []org.Recipient{{Unit: "economy", Note: "để thực hiện"}},
-			Capacity: []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Ủy ban nhân dân"}, {Title: "Phó Chủ tịch"}}}
+		want.Documents["notice"] = org.Issuing{
+			Issuer:     "commune",
+			Symbol:     "TB-UBND",
+			Signer:     "hanh",
+			Recipients: []org.Recipient{{Unit: "economy", Note: "để thực hiện"}},
+			Capacity:   []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Ủy ban nhân dân"}, {Title: "Phó Chủ tịch"}},
+		}
 		answer(b, org.Change{Bodies: []org.Body{want}}, nil)
 	})
 }
@@ -108,8 +113,13 @@ func TestRepeatedSetupWarnsOfReplacedDefaultsAndMissingSigners(t *testing.T) {
 }
 
 func TestSetupSuggestsASignerOnlyIfOnePersonHasTheTitle(t *testing.T) {
-	people := []device.PersonRow{{ID: "vice", Position: "Phó Chủ tịch UBND xã"}, {ID: "head", Position: "Phó Bí thư, Chủ tịch", Unit: "UBND xã"},
-		{ID: "deputy", Position: "Phó Chánh Văn phòng"}, {ID: "a", Position: "Chủ tịch HĐND"}, {ID: "b", Position: "CT HĐND xã"}}
+	people := []device.PersonRow{
+		{ID: "vice", Position: "Phó Chủ tịch UBND xã"},
+		{ID: "head", Position: "Phó Bí thư, Chủ tịch", Unit: "UBND xã"},
+		{ID: "deputy", Position: "Phó Chánh Văn phòng"},
+		{ID: "a", Position: "Chủ tịch HĐND"},
+		{ID: "b", Position: "CT HĐND xã"},
+	}
 	for i, want := range []meeting.PersonID{"head", "", ""} {
 		if got := onlyHolder(people, setupSigners[i].title); got != want {
 			t.Errorf("%s: %q, want %q", setupSigners[i].labelKey, got, want)

@@ -35,7 +35,10 @@ func (up *Pages) openUnit(id org.UnitID) {
 			section.Button("units.add_below", icons.ListIndent, func() { up.editUnit(org.Unit{Parent: id}) }),
 		}
 		if v.MayManage(u.Parent) {
-			buttons = append(buttons, section.Button("units.admins", icons.ShieldCheck, func() { p.chooseAdmins(v, u) }), section.Button("common.edit", icons.Pencil, func() { up.editUnit(u) }))
+			buttons = append(buttons,
+				section.Button("units.admins", icons.ShieldCheck, func() { p.chooseAdmins(v, u) }),
+				section.Button("common.edit", icons.Pencil, func() { up.editUnit(u) }),
+			)
 		}
 		if v.MayManage("") {
 			buttons = append(buttons, section.Button("letterhead.title", icons.FileText, func() { up.editLetterhead(u) }))
@@ -44,17 +47,31 @@ func (up *Pages) openUnit(id org.UnitID) {
 		if names := deskui.PersonNames(v.Room, u.Admins); names != "" {
 			summary += "\n" + i18n.T("units.admins") + ": " + names
 		}
-		return p.layout(u.Name, up.host.Back, nil, widget.NewText(summary, widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, buttons...), p.positionTable(v, id))
+		return p.layout(
+			u.Name,
+			up.host.Back,
+			nil,
+			widget.NewText(summary, widget.StyleSecondary),
+			widget.NewWrappingRow(theme.Gap, buttons...),
+			p.positionTable(v, id),
+		)
 	})
 }
 
 func (p *page) chooseAdmins(v admin.OrgView, u org.Unit) {
-	deskui.PickPeople(p.host, i18n.T("units.admins"), v.Room, func(meeting.PersonID) bool { return true }, u.Admins, func(people []meeting.PersonID) {
-		if u, ok := p.service.Org().Room.Org.Units[u.ID]; ok {
-			u.Admins = people
-			p.service.ChangeOrg(org.Change{Units: []org.Unit{u}}, p.onResult(nil))
-		}
-	})
+	deskui.PickPeople(
+		p.host,
+		i18n.T("units.admins"),
+		v.Room,
+		func(meeting.PersonID) bool { return true },
+		u.Admins,
+		func(people []meeting.PersonID) {
+			if u, ok := p.service.Org().Room.Org.Units[u.ID]; ok {
+				u.Admins = people
+				p.service.ChangeOrg(org.Change{Units: []org.Unit{u}}, p.onResult(nil))
+			}
+		},
+	)
 }
 
 // placePeople gives the chosen people a position with their present title. For a person who is or was in a unit, it
@@ -132,7 +149,11 @@ func personRow(v admin.OrgView, index int, person meeting.PersonID, title string
 }
 
 func personTable(rows []table.Row, onActivated func(index int)) *table.Table {
-	t := table.New(section.Whole("desk.person_name", 160, 1), section.Whole("desk.person_position", 130, 1), section.Column("desk.column_notes", 180, 0))
+	t := table.New(
+		section.Whole("desk.person_name", 160, 1),
+		section.Whole("desk.person_position", 130, 1),
+		section.Column("desk.column_notes", 180, 0),
+	)
 	t.SetRows(rows)
 	t.OnActivated = func(id string) {
 		index, _ := strconv.Atoi(id) // personRow wrote it
@@ -166,7 +187,11 @@ func addPeriodInputs(f *form.Form, period org.Period) (fields fyne.CanvasObject,
 	}
 	from, readFrom := add("units.from", period.From)
 	until, readUntil := add("units.until", period.Until)
-	return widget.Column(4, pane.EqualColumnsOrStack(theme.Gap, 220, from.Field, until.Field), widget.NewText(i18n.T("units.period_help"), widget.StyleSecondary)),
+	return widget.Column(
+			4,
+			pane.EqualColumnsOrStack(theme.Gap, 220, from.Field, until.Field),
+			widget.NewText(i18n.T("units.period_help"), widget.StyleSecondary),
+		),
 		func() org.Period { return org.Period{From: readFrom(), Until: readUntil()} }
 }
 
@@ -181,11 +206,22 @@ func (p *page) editPosition(v admin.OrgView, stored, shown org.Position) {
 	removal := org.Change{RemovedPositions: []org.Position{stored}}
 	f.Save = func() error {
 		change := removal
-		change.Positions = []org.Position{{Person: shown.Person, Unit: shown.Unit, Title: title.Value(), Main: main.SelectedIndex() == 0, Period: readPeriod()}}
+		change.Positions = []org.Position{{
+			Person: shown.Person,
+			Unit:   shown.Unit,
+			Title:  title.Value(),
+			Main:   main.SelectedIndex() == 0,
+			Period: readPeriod(),
+		}}
 		p.service.ChangeOrg(change, f.BeginRequest(nil))
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(name, widget.StyleHeading), title.Object(), dates, main.Object(i18n.T("units.several_positions"))}
+	objects := []fyne.CanvasObject{
+		widget.NewText(name, widget.StyleHeading),
+		title.Object(),
+		dates,
+		main.Object(i18n.T("units.several_positions")),
+	}
 	if stored.Unit != "" {
 		objects = append(objects, p.deleteButton(f, i18n.JoinWithDots(name, stored.Title), func() org.Change { return removal }))
 		if v.Room.MayManageAccount(v.Me, shown.Person) && shown.Person != v.Me.Person {
@@ -232,8 +268,12 @@ func (up *Pages) addPerson(v admin.OrgView, u org.Unit) {
 		person.Name = name.Value()
 		person.Honorific = honorific.Selected()
 		person.Position = title.Value()
-		request := protocol.CreatePersonRequest{Person: person, PIN: pin, Contact: roster.Contact{Mail: mail.Value(), Phone: phone.Value()},
-			Positions: []org.Position{{Unit: u.ID, Title: person.Position, Period: readPeriod()}}}
+		request := protocol.CreatePersonRequest{
+			Person:    person,
+			PIN:       pin,
+			Contact:   roster.Contact{Mail: mail.Value(), Phone: phone.Value()},
+			Positions: []org.Position{{Unit: u.ID, Title: person.Position, Period: readPeriod()}},
+		}
 		// A retry reuses the ID and the PIN, because the response may have been lost.
 		person.ID = up.service.CreatePerson(request, f.BeginRequest(func() { deskui.ShowPIN(up.host, person.Name, pin) }))
 		return nil

@@ -77,7 +77,11 @@ func (up *Pages) pushWide(build func(*page, admin.OrgView) fyne.CanvasObject) {
 	up.pushWith(up.host.Push, nil, build)
 }
 
-func (up *Pages) pushWith(push func(func() (any, bool), func() fyne.CanvasObject), exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) *page {
+func (up *Pages) pushWith(
+	push func(func() (any, bool), func() fyne.CanvasObject),
+	exists func(org.State) bool,
+	build func(*page, admin.OrgView) fyne.CanvasObject,
+) *page {
 	p := &page{Pages: up}
 	push(func() (any, bool) { return p.model(), exists == nil || exists(up.service.Org().Room.Org) },
 		func() fyne.CanvasObject { return build(p, up.service.Org()) })
@@ -141,15 +145,25 @@ func (up *Pages) Tree() *section.View {
 // It does nothing if the user must first choose among separate units.
 func (up *Pages) OpenInvitation() {
 	v := up.service.Org()
-	roots := slices.DeleteFunc(v.Room.Org.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) || v.MayManage(v.Room.Org.Units[id].Parent) })
+	roots := slices.DeleteFunc(v.Room.Org.Descendants(""), func(id org.UnitID) bool {
+		return !v.MayManage(id) || v.MayManage(v.Room.Org.Units[id].Parent)
+	})
 	if len(roots) == 1 {
 		up.openCalendar(roots[0], true)
 	}
 }
 
 func (p *page) listUnits() section.Listing {
-	l := section.Listing{Notes: p.notices(), Empty: widget.EmptyState(icons.Users, i18n.T("units.none"), i18n.T("units.none_help"), nil),
-		Columns: []table.Column{section.Column("desk.person_unit", 240, 2), section.Column("units.staff", 120, 0), section.Whole("units.admins", 160, 1), {Width: 140}}}
+	l := section.Listing{
+		Notes: p.notices(),
+		Empty: widget.EmptyState(icons.Users, i18n.T("units.none"), i18n.T("units.none_help"), nil),
+		Columns: []table.Column{
+			section.Column("desk.person_unit", 240, 2),
+			section.Column("units.staff", 120, 0),
+			section.Whole("units.admins", 160, 1),
+			{Width: 140},
+		},
+	}
 	v := p.service.Org()
 	structure := v.Room.Org
 	staff := map[org.UnitID]int{}
@@ -162,11 +176,26 @@ func (p *page) listUnits() section.Listing {
 		u := structure.Units[id]
 		name := nameCell(u.Name, u.Dissolved)
 		name.Indent = len(slices.DeleteFunc(structure.Path(u.Parent), func(above org.Unit) bool { return !v.MayManage(above.ID) }))
-		l.Rows = append(l.Rows, table.Row{ID: string(id), Cells: []table.Cell{name, {Text: i18n.N("desk.audience_count", staff[id])}, {Text: deskui.PersonNames(v.Room, u.Admins)},
-			{Text: i18n.T("units.calendar"), Icon: icons.Calendar, Color: theme.AccentColor, OnPress: func() { p.openCalendar(id, false) }}}})
+		l.Rows = append(l.Rows,
+			table.Row{
+				ID: string(id),
+				Cells: []table.Cell{name, {Text: i18n.N("desk.audience_count", staff[id])}, {Text: deskui.PersonNames(v.Room, u.Admins)},
+					{
+						Text:    i18n.T("units.calendar"),
+						Icon:    icons.Calendar,
+						Color:   theme.AccentColor,
+						OnPress: func() { p.openCalendar(id, false) },
+					}},
+			},
+		)
 	}
 	if v.UnitInvitations > 0 {
-		l.Notes = append(l.Notes, widget.NewBanner(widget.BannerNotice, i18n.N("units.unanswered", v.UnitInvitations)+" "+i18n.T("units.unanswered_help"), "", nil))
+		l.Notes = append(l.Notes, widget.NewBanner(
+			widget.BannerNotice,
+			i18n.N("units.unanswered", v.UnitInvitations)+" "+i18n.T("units.unanswered_help"),
+			"",
+			nil,
+		))
 	}
 	return l
 }
@@ -198,9 +227,16 @@ func (up *Pages) editUnit(u org.Unit) {
 		f.Open(i18n.T("units.add"), i18n.T("common.add"), name.Object(), parent.Field)
 		return
 	}
-	f.Open(u.Name, i18n.T("common.save"), name.Object(), parent.Field, dissolved.Object(i18n.T("schedule.state")), up.deleteButton(f, u.Name, func() org.Change {
-		return org.Change{RemovedUnits: []org.UnitID{u.ID}}
-	}))
+	f.Open(
+		u.Name,
+		i18n.T("common.save"),
+		name.Object(),
+		parent.Field,
+		dissolved.Object(i18n.T("schedule.state")),
+		up.deleteButton(f, u.Name, func() org.Change {
+			return org.Change{RemovedUnits: []org.UnitID{u.ID}}
+		}),
+	)
 }
 
 func dissolvedOption(dissolved bool) *form.OptionGroup {
@@ -209,8 +245,18 @@ func dissolvedOption(dissolved bool) *form.OptionGroup {
 
 // deleteButton returns a button for a form. After a confirmation, it sends the change and closes the form.
 func (up *Pages) deleteButton(f *form.Form, what string, change func() org.Change) fyne.CanvasObject {
-	ask := widget.Confirmation{Title: i18n.T("units.delete_ask", what), HelpText: i18n.T("units.delete_help"), YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true}
-	return widget.WithPadding(0, 16, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, func() {
-		up.host.Confirm(ask, func() { up.service.ChangeOrg(change(), f.BeginRequest(nil)) })
-	}).WithIcon(icons.Trash2)))
+	ask := widget.Confirmation{
+		Title:       i18n.T("units.delete_ask", what),
+		HelpText:    i18n.T("units.delete_help"),
+		YesLabel:    i18n.T("common.delete"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}
+	return widget.WithPadding(
+		0,
+		16,
+		widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, func() {
+			up.host.Confirm(ask, func() { up.service.ChangeOrg(change(), f.BeginRequest(nil)) })
+		}).WithIcon(icons.Trash2)),
+	)
 }

@@ -68,7 +68,15 @@ func TestDeletingAUnitInUseShowsWhy(t *testing.T) {
 		}
 		b.TapIconButton(i18n.T("units.dissolved"))
 		b.PressButton(i18n.T("common.save"))
-		answer(b, org.Change{Units: []org.Unit{{ID: "economy", Parent: "commune", Name: "Phòng Kinh tế", Admins: []org.PersonID{"hanh"}, Dissolved: true}}}, nil)
+		answer(
+			b,
+			org.Change{
+				Units: []org.Unit{
+					{ID: "economy", Parent: "commune", Name: "Phòng Kinh tế", Admins: []org.PersonID{"hanh"}, Dissolved: true},
+				},
+			},
+			nil,
+		)
 	})
 }
 
@@ -78,7 +86,12 @@ func TestEditingAPositionKeepsAnOldFirstDay(t *testing.T) {
 		b.PressCell("Nguyễn Văn An", 0)
 		b.TextFieldAt(2).SetText("31/5/25")
 		b.PressButton(i18n.T("common.save"))
-		old := org.Position{Person: "an", Unit: "economy", Title: "Trưởng phòng", Period: org.Period{From: "1998-03-02", Until: "2025-06-30"}}
+		old := org.Position{
+			Person: "an",
+			Unit:   "economy",
+			Title:  "Trưởng phòng",
+			Period: org.Period{From: "1998-03-02", Until: "2025-06-30"},
+		}
 		want := old
 		want.Until = "2025-05-31"
 		answer(b, org.Change{RemovedPositions: []org.Position{old}, Positions: []org.Position{want}}, nil)
@@ -111,7 +124,10 @@ func TestNewMemberStartsAfterTheLastTerm(t *testing.T) {
 		b.TickRows("Ngô Thị Hạnh", "Vũ Thị Chi")
 		b.PressButton(i18n.T("common.done"))
 		want := desktest.FakeWithUnits().Units.Room.Org.Bodies["committee"]
-		want.Members = append(want.Members, org.Membership{Person: "hanh", Period: org.Period{From: "2031-07-01"}}, org.Membership{Person: "chi", Period: org.Period{From: b.Fake.Units.Me.Today}})
+		want.Members = append(want.Members,
+			org.Membership{Person: "hanh", Period: org.Period{From: "2031-07-01"}},
+			org.Membership{Person: "chi", Period: org.Period{From: b.Fake.Units.Me.Today}},
+		)
 		answer(b, org.Change{Bodies: []org.Body{want}}, nil)
 	})
 }
@@ -134,7 +150,11 @@ func TestUnitAnswersAnInvitationAndFiltersItsCalendar(t *testing.T) {
 		}
 		b.OpenDropDown(i18n.T("units.role"))
 		b.PickOption(i18n.T("units.hosts"))
-		b.AssertCalls(`meetings of economy as ""`, "POST /v1/meetings/next/commands NameAttendees{Unit:economy People:[chi]}", `meetings of economy as "hosts"`)
+		b.AssertCalls(
+			`meetings of economy as ""`,
+			"POST /v1/meetings/next/commands NameAttendees{Unit:economy People:[chi]}",
+			`meetings of economy as "hosts"`,
+		)
 	})
 }
 
@@ -143,7 +163,11 @@ func fakeWithPreview(newPeople int) *desktest.Fake {
 	f.ImportPreview.Rows = []protocol.ImportRow{{Number: 2, Person: roster.Person{Name: "Nguyễn Văn An", Position: "Chủ tịch"}},
 		{Number: 3, Person: roster.Person{Name: "Vũ Thị Chi", Unit: "Trạm Y tế"}, Error: "ambiguous_person"}}
 	for i := range newPeople {
-		f.ImportPreview.Rows = append(f.ImportPreview.Rows, protocol.ImportRow{Number: 4 + i, NewPerson: true, Person: roster.Person{ID: roster.PersonID(fmt.Sprint(i)), Name: "Lê Thị Hoa", Position: "Y sĩ", Unit: "Trạm Y tế"}})
+		f.ImportPreview.Rows = append(f.ImportPreview.Rows, protocol.ImportRow{
+			Number:    4 + i,
+			NewPerson: true,
+			Person:    roster.Person{ID: roster.PersonID(fmt.Sprint(i)), Name: "Lê Thị Hoa", Position: "Y sĩ", Unit: "Trạm Y tế"},
+		})
 	}
 	return f
 }
@@ -160,16 +184,23 @@ func TestImportAddsPeopleInBatches(t *testing.T) {
 }
 
 var pages = map[string]func(harness){
-	"tree":     func(b harness) { b.UI.Tree().Push(b.Host, i18n.T("units.title")) },
-	"unit":     func(b harness) { b.UI.openUnit("economy") },
-	"position": func(b harness) { b.UI.openUnit("economy"); b.PressCell("Ngô Thị Hạnh", 0) },
-	"body":     func(b harness) { b.UI.openBody("committee") },
+	"tree": func(b harness) { b.UI.Tree().Push(b.Host, i18n.T("units.title")) },
+	"unit": func(b harness) { b.UI.openUnit("economy") },
+	"position": func(b harness) {
+		b.UI.openUnit("economy")
+		b.PressCell("Ngô Thị Hạnh", 0)
+	},
+	"body": func(b harness) { b.UI.openBody("committee") },
 	"bodyform": func(b harness) {
 		b.UI.editBody(org.Body{ID: "committee", Name: "Ủy ban", Unit: "office", Rules: []string{"r"}})
 	},
 	"setup": func(b harness) { b.UI.OpenSetup() },
 	"default": func(b harness) {
-		b.UI.editDefault(b.Fake.Units.Room, org.Body{Documents: map[org.DocumentKind]org.Issuing{"notice": {Recipients: []org.Recipient{{Body: "committee"}}}}}, "notice")
+		b.UI.editDefault(
+			b.Fake.Units.Room,
+			org.Body{Documents: map[org.DocumentKind]org.Issuing{"notice": {Recipients: []org.Recipient{{Body: "committee"}}}}},
+			"notice",
+		)
 	},
 	"calendar": func(b harness) { b.UI.openCalendar("economy", false) },
 	"preview":  func(b harness) { b.UI.openPreview(fakeWithPreview(2).ImportPreview) },
@@ -180,9 +211,28 @@ func TestScreenshots(t *testing.T) {
 	for _, name := range []string{"tree", "unit", "calendar", "preview"} {
 		suite.TakeScreenshot(t, name, desktest.FakeWithUnits, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, pages[name])
 	}
-	suite.TakeScreenshot(t, "body-phone-en-dark", desktest.FakeWithUnits, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, pages["body"])
-	suite.TakeScreenshot(t, "body-form-200", desktest.FakeWithUnits, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, pages["bodyform"])
-	suite.TakeScreenshot(t, "position", desktest.FakeWithUnits, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, pages["position"])
+	suite.TakeScreenshot(
+		t, "body-phone-en-dark", desktest.FakeWithUnits, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme,
+		pages["body"],
+	)
+	suite.TakeScreenshot(
+		t,
+		"body-form-200",
+		desktest.FakeWithUnits,
+		desktest.PortraitWindowSize,
+		i18n.Vietnamese,
+		desktest.LargeTextTheme,
+		pages["bodyform"],
+	)
+	suite.TakeScreenshot(
+		t,
+		"position",
+		desktest.FakeWithUnits,
+		desktest.PortraitWindowSize,
+		i18n.Vietnamese,
+		desktest.LightTheme,
+		pages["position"],
+	)
 }
 
 func TestPagesFitSmallPhone(t *testing.T) { suite.AssertFitsPhone(t, pages) }

@@ -39,8 +39,16 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 	applied := false
 	busy := false
 	summary := i18n.T("units.import_summary", len(preview.Units), len(people), changing, invalid)
-	t := table.New(table.Column{Title: i18n.T("units.row"), Width: 70}, table.Column{Title: i18n.T("desk.person_name"), Width: 160, Stretch: 1},
-		table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2}, table.Column{Title: i18n.T("desk.column_notes"), Width: 220, Stretch: 2})
+	t := table.New(
+		table.Column{Title: i18n.T("units.row"), Width: 70},
+		table.Column{Title: i18n.T("desk.person_name"), Width: 160, Stretch: 1},
+		table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2},
+		table.Column{
+			Title:   i18n.T("desk.column_notes"),
+			Width:   220,
+			Stretch: 2,
+		},
+	)
 	t.SetRows(rows)
 	depth := up.host.Stack.Depth() + 1
 	help := i18n.T("units.import_help")
@@ -70,8 +78,14 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 			})
 		}
 		start.SetEnabled(changing > 0 && (!busy || applied || p.errorCode != ""))
-		return p.layout(i18n.T("units.import"), up.host.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, up.host.Back), start),
-			widget.NewText(summary, widget.StyleStrong), widget.NewText(help, widget.StyleSecondary), t)
+		return p.layout(
+			i18n.T("units.import"),
+			up.host.Back,
+			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, up.host.Back), start),
+			widget.NewText(summary, widget.StyleStrong),
+			widget.NewText(help, widget.StyleSecondary),
+			t,
+		)
 	})
 }
 
@@ -90,7 +104,10 @@ func previewRows(preview protocol.ImportPreview) (rows []table.Row, invalidCount
 			group = &unchanged
 		}
 		number := strconv.Itoa(r.Number)
-		*group = append(*group, table.Row{ID: number, Cells: []table.Cell{{Text: number}, {Text: r.Person.Name}, {Text: r.Person.FullPosition()}, note}})
+		*group = append(*group, table.Row{
+			ID:    number,
+			Cells: []table.Cell{{Text: number}, {Text: r.Person.Name}, {Text: r.Person.FullPosition()}, note},
+		})
 	}
 	return slices.Concat(invalid, changing, unchanged), len(invalid), len(changing)
 }

@@ -46,32 +46,69 @@ func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	h.OpenAgenda = a.Agenda.Open
 	h.OpenReader = a.Reader.Open
 	h.OpenSettings = a.Settings.Open
-	h.ScreenGroups = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Exports, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
-		&a.Consultations, &a.Requests, &a.Minutes, &a.Official, &a.Reader, &a.VersionComparison, &a.Projector, &a.Library, &a.Tasks, &a.Notes}
+	h.ScreenGroups = []any{
+		a, &a.SignIn, &a.Settings, &a.Home, &a.Exports, &a.Signing, &a.Agenda, &a.Attendance, &a.SpeakingScreens,
+		&a.Consultations, &a.Requests, &a.Minutes, &a.Official, &a.Reader, &a.VersionComparison, &a.Projector,
+		&a.Library, &a.Tasks, &a.Notes,
+	}
 }
 
 func servicesFromFake(f *screentest.Fake) app.Services {
 	polls := consultations.New(&f.Consultation, &f.Consultation)
 	return app.Services{
-		Shell:             shell.Services{Device: f, Agenda: f, Chair: f, Drafts: f},
-		SignIn:            signinscreen.Services{Device: f},
-		Settings:          settingsscreen.Services{Device: f, Agenda: f, Accounts: f, Votes: f, Tasks: f},
-		Home:              homescreen.Services{Device: f, Agenda: f, Search: f, Admin: f, Tasks: f, Polls: polls, Official: &f.Official, Drafts: f},
-		Agenda:            agendascreen.Services{Device: f, Agenda: f, Chair: f, Speakers: f, RollCall: f, Requests: f},
-		Attendance:        attendancescreen.Services{Commands: f, RollCall: f},
-		SpeakingScreens:   speakscreen.Services{Commands: f, Agenda: f, Speakers: f},
-		Requests:          requestscreen.Services{Commands: f, Agenda: f, Requests: f},
-		Minutes:           minutesscreen.Services{Commands: f, Minutes: f, Conclusions: f},
-		Official:          officialscreen.Services{Device: f, Commands: f, Agenda: f, Corrections: f, Official: &f.Official},
-		Reader:            readerscreen.Services{Commands: f, Agenda: f, Search: f, Changes: f, Reader: f, Chair: f, Ink: f, Requests: f, LoadDocument: f.Document, LoadTaskDocument: f.TaskDocument},
+		Shell:    shell.Services{Device: f, Agenda: f, Chair: f, Drafts: f},
+		SignIn:   signinscreen.Services{Device: f},
+		Settings: settingsscreen.Services{Device: f, Agenda: f, Accounts: f, Votes: f, Tasks: f},
+		Home: homescreen.Services{
+			Device:   f,
+			Agenda:   f,
+			Search:   f,
+			Admin:    f,
+			Tasks:    f,
+			Polls:    polls,
+			Official: &f.Official,
+			Drafts:   f,
+		},
+		Agenda:          agendascreen.Services{Device: f, Agenda: f, Chair: f, Speakers: f, RollCall: f, Requests: f},
+		Attendance:      attendancescreen.Services{Commands: f, RollCall: f},
+		SpeakingScreens: speakscreen.Services{Commands: f, Agenda: f, Speakers: f},
+		Requests:        requestscreen.Services{Commands: f, Agenda: f, Requests: f},
+		Minutes:         minutesscreen.Services{Commands: f, Minutes: f, Conclusions: f},
+		Official: officialscreen.Services{
+			Device:      f,
+			Commands:    f,
+			Agenda:      f,
+			Corrections: f,
+			Official:    &f.Official,
+		},
+		Reader: readerscreen.Services{
+			Commands:         f,
+			Agenda:           f,
+			Search:           f,
+			Changes:          f,
+			Reader:           f,
+			Chair:            f,
+			Ink:              f,
+			Requests:         f,
+			LoadDocument:     f.Document,
+			LoadTaskDocument: f.TaskDocument,
+		},
 		VersionComparison: comparescreen.Services{Agenda: f, Reader: f},
 		Exports:           exportscreen.Services{Agenda: f, Exports: f},
 		Projector:         projectorscreen.Services{Chair: f, LoadDocument: f.Document},
 		Library:           libraryscreen.Services{Commands: &f.Library, Library: &f.Library, Documents: &f.Library},
-		Consultations:     consultationscreen.Services{Commands: &f.Consultation, Device: f, Consultations: polls, Uploads: f},
-		Notes:             notescreen.Services{Device: f, Notes: f, Library: &f.Library, LoadDocument: f.Document},
-		Signing:           signscreen.Services{Signing: f},
-		Tasks:             taskscreen.Services{Commands: f, Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f},
-		Device:            f, Meetings: f, Documents: f, Covers: screentest.FakeCovers{},
+		Consultations: consultationscreen.Services{
+			Commands:      &f.Consultation,
+			Device:        f,
+			Consultations: polls,
+			Uploads:       f,
+		},
+		Notes:     notescreen.Services{Device: f, Notes: f, Library: &f.Library, LoadDocument: f.Document},
+		Signing:   signscreen.Services{Signing: f},
+		Tasks:     taskscreen.Services{Commands: f, Agenda: f, Admin: f, Tasks: f, Assign: f, Steps: f},
+		Device:    f,
+		Meetings:  f,
+		Documents: f,
+		Covers:    screentest.FakeCovers{},
 	}
 }

@@ -95,7 +95,9 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 		f.loadRules()
 	}
 	choose(usual)
-	return []fyne.CanvasObject{input.NewDropDown(i18n.T("consultation.body"), input.MenuLabels(append(names, i18n.T("consultation.no_body"))...), usual, choose)}
+	return []fyne.CanvasObject{
+		input.NewDropDown(i18n.T("consultation.body"), input.MenuLabels(append(names, i18n.T("consultation.no_body"))...), usual, choose),
+	}
 }
 
 func (f *contentForm) loadRules() {
@@ -108,7 +110,9 @@ func (f *contentForm) loadRules() {
 		}
 		labels = append(labels, label)
 	}
-	f.rule.SetOptions(input.MenuLabels(labels...), max(0, slices.IndexFunc(f.rules, func(r poll.Rule) bool { return r.Set == f.draft.Rule.Set })))
+	f.rule.SetOptions(input.MenuLabels(labels...), max(0, slices.IndexFunc(f.rules, func(r poll.Rule) bool {
+		return r.Set == f.draft.Rule.Set
+	})))
 }
 
 // listMarker matches a number or a bullet before a question. The ballot numbers the questions itself.
@@ -191,7 +195,12 @@ func (s *Screen) openRenameForm(id meeting.DocumentID, title, kind string) {
 	f := form.New(s.host, "consultation", "rename", s.id, string(id))
 	field := f.AddInput(i18n.T("desk.document_title"), "", title, true, meeting.MaxTitle)
 	f.Save = func() error {
-		err := s.Commands.Submit(s.id, meeting.RetitleDocument{Item: meeting.ConsultationItem, Document: id, Title: field.Value(), Type: kind})
+		err := s.Commands.Submit(s.id, meeting.RetitleDocument{
+			Item:     meeting.ConsultationItem,
+			Document: id,
+			Title:    field.Value(),
+			Type:     kind,
+		})
 		if err == nil {
 			f.Close()
 		}
@@ -222,7 +231,11 @@ func (s *Screen) openRecusalForm(members []device.PersonRow) {
 	who := deskui.NewPersonDropDown(i18n.T("bodies.member"), i18n.T("consultation.nobody"), members, "")
 	reason := f.AddInput(i18n.T("consultation.reason"), "", "", true, meeting.MaxRecusalReason)
 	f.Save = func() error {
-		err := s.Commands.Submit(s.id, meeting.DeclareRecusal{Item: meeting.ConsultationItem, Person: who.Selected(), Reason: reason.Value()})
+		err := s.Commands.Submit(s.id, meeting.DeclareRecusal{
+			Item:   meeting.ConsultationItem,
+			Person: who.Selected(),
+			Reason: reason.Value(),
+		})
 		if err == nil {
 			f.Close()
 			s.showResult(nil)

@@ -42,7 +42,10 @@ func (o *Offers) Build(meetingID string, showResult func(error)) (out []fyne.Can
 			}
 			o.isBusy = true
 			o.Service.AddToAgenda(meetingID, offer, func(err error) {
-				mainthread.DoAfterTap(func() { o.isBusy = false; showResult(err) })
+				mainthread.DoAfterTap(func() {
+					o.isBusy = false
+					showResult(err)
+				})
 			})
 		}))
 	}

@@ -84,8 +84,14 @@ type Screen struct {
 // New creates the screen for a consultation or, if id is "", for a new one. leave is called when the user leaves it.
 // The caller must call Close.
 func New(stack *pane.Stack, services Services, id string, files filepicker.FileChooser, leave func()) *Screen {
-	s := &Screen{Services: services, id: id, leave: leave, page: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll(),
-		members: table.New(table.Column{})}
+	s := &Screen{
+		Services: services,
+		id:       id,
+		leave:    leave,
+		page:     pane.NewSpaceFillingComponent(),
+		scroll:   pane.NewScroll(),
+		members:  table.New(table.Column{}),
+	}
 	s.members.SetParentScroll(s.scroll)
 	s.host = pane.NewHost(nil, services.Drafts, s.Refresh)
 	s.host.Stack = stack
@@ -187,11 +193,21 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.leader_missing"), "", nil))
 	}
 	if v.DiffersFromBody {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.differs_from_body"), i18n.T("consultation.use_body"), func() { s.showResult(s.Desk.UseBodyMembers(s.id)) }))
+		out = append(out, widget.NewBanner(
+			widget.BannerNotice,
+			i18n.T("consultation.differs_from_body"),
+			i18n.T("consultation.use_body"),
+			func() { s.showResult(s.Desk.UseBodyMembers(s.id)) },
+		))
 	}
 	out = append(out, s.buildContent(draft), widget.NewText(i18n.T("consultation.documents"), widget.StyleStrong))
 	for _, d := range v.Documents {
-		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: i18n.T("consultation.pages", d.PageCount), Compact: true}, func() {
+		card := widget.NewCard(widget.CardData{
+			Badge:    widget.Badge{Icon: icons.FileText},
+			Title:    d.Title,
+			Subtitle: i18n.T("consultation.pages", d.PageCount),
+			Compact:  true,
+		}, func() {
 			if s.OpenDocument != nil {
 				s.OpenDocument(s.id, d.Item, d.ID)
 			}
@@ -202,7 +218,12 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 			s.showResult(s.Commands.Submit(s.id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: d.ID}))
 		})))
 		if !strings.ContainsFunc(d.Title, func(r rune) bool { return r > unicode.MaxASCII }) { // probably a file's name
-			out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.title_is_printed"), i18n.T("desk.rename"), openRename))
+			out = append(out, widget.NewBanner(
+				widget.BannerNotice,
+				i18n.T("consultation.title_is_printed"),
+				i18n.T("desk.rename"),
+				openRename,
+			))
 		}
 	}
 	for _, u := range uploads {
@@ -219,7 +240,10 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 }
 
 func (s *Screen) buildUpload(u desk.Upload) fyne.CanvasObject {
-	dismiss := func() { s.Uploads.CancelUpload(u.ID); s.Refresh() }
+	dismiss := func() {
+		s.Uploads.CancelUpload(u.ID)
+		s.Refresh()
+	}
 	switch u.Stage {
 	case desk.UploadFailed:
 		return widget.NewBanner(widget.BannerError, u.Name+": "+i18n.Refusal(u.ErrorCode), i18n.T("common.remove"), dismiss)

@@ -30,8 +30,20 @@ func (noUploads) UploadsFor(string) []desk.Upload { return nil }
 
 func show(t *testing.T, h *consultationtest.Host, o theme.Options, size fyne.Size) desktest.Driver {
 	uitest.App(o)
-	s := New(pane.NewStack(widget.Column(0)), Services{Commands: h, Desk: consultations.Desk{Service: consultations.New(h, h)}, Device: h, People: h, Uploads: noUploads{}, Drafts: &uitest.FakeDraftStore{}},
-		h.ID, desktest.FakeFileDialog{}, func() {})
+	s := New(
+		pane.NewStack(widget.Column(0)),
+		Services{
+			Commands: h,
+			Desk:     consultations.Desk{Service: consultations.New(h, h)},
+			Device:   h,
+			People:   h,
+			Uploads:  noUploads{},
+			Drafts:   &uitest.FakeDraftStore{},
+		},
+		h.ID,
+		desktest.FakeFileDialog{},
+		func() {},
+	)
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.host.Stack.Object())
 	w.SetPadded(false)
@@ -42,7 +54,10 @@ func show(t *testing.T, h *consultationtest.Host, o theme.Options, size fyne.Siz
 var light, desktop = theme.Options{Mode: theme.Light}, fyne.NewSize(1024, 768)
 
 func TestScreenshots(t *testing.T) {
-	for name, last := range map[string]meeting.Command{"new": nil, "returned": meeting.ReturnConsultation{Submission: 1, Reason: "Bổ sung dự toán"}} {
+	for name, last := range map[string]meeting.Command{
+		"new":      nil,
+		"returned": meeting.ReturnConsultation{Submission: 1, Reason: "Bổ sung dự toán"},
+	} {
 		uitest.AssertScreenshot(t, name, i18n.Vietnamese, light, desktop, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			h := consultationtest.Host{User: consultationtest.Secretary}
 			if last != nil {
@@ -84,7 +99,9 @@ func draftAndSubmit(t *testing.T) {
 	if first := s.ConsultationQuestions()[0].Plan.Question; first != "Thông qua kế hoạch" {
 		t.Errorf("the ballot would number %q again", first)
 	}
-	if s.ConsultationStage() != meeting.StageSubmitted || len(s.ConsultationQuestions()) != 2 || !s.People[consultationtest.Leader].HasRole(meeting.Chair) ||
+	if s.ConsultationStage() != meeting.StageSubmitted ||
+		len(s.ConsultationQuestions()) != 2 ||
+		!s.People[consultationtest.Leader].HasRole(meeting.Chair) ||
 		!slices.Equal(s.ConsultedMembers(), []meeting.PersonID{consultationtest.Leader, consultationtest.Member}) {
 		t.Errorf("%+v", s)
 	}
@@ -106,8 +123,17 @@ func renameDocument(t *testing.T) {
 
 func TestOffersOnlyResultsThatWereNotAnnounced(t *testing.T) {
 	h := &consultationtest.Host{User: consultationtest.Secretary}
-	for _, status := range []protocol.ConsultationStatus{{Stage: "open"}, {Stage: "closed"}, {Stage: "closed", ReportedIn: "earlier"}, {Stage: "closed", ReportedIn: "next"}} {
-		h.List = append(h.List, protocol.MeetingSummary{Title: "Kế hoạch", Roles: []string{string(meeting.Secretary)}, Consultation: status})
+	for _, status := range []protocol.ConsultationStatus{
+		{Stage: "open"},
+		{Stage: "closed"},
+		{Stage: "closed", ReportedIn: "earlier"},
+		{Stage: "closed", ReportedIn: "next"},
+	} {
+		h.List = append(h.List, protocol.MeetingSummary{
+			Title:        "Kế hoạch",
+			Roles:        []string{string(meeting.Secretary)},
+			Consultation: status,
+		})
 	}
 	uitest.App(light)
 	offers := Offers{Service: consultations.Desk{Service: consultations.New(h, h)}}

@@ -22,15 +22,23 @@ func TestNextMeetingWithPostponedItemsTakesAtMostSixClicks(t *testing.T) {
 	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
 		b.Fake.UnfinishedItems = desktest.SampleUnfinishedItems()
 		clicks := 0
-		click := func(do func(string), label string) { clicks++; do(label) }
+		click := func(do func(string), label string) {
+			clicks++
+			do(label)
+		}
 		click(func(string) { startNewMeeting(b, true) }, "")
 		click(b.TapCard, "Phiên họp thường kỳ tháng 10")
 		click(b.PressButton, i18n.T("desk.create"))
 		click(b.PressButton, i18n.T("desk.step_send"))
 		click(b.PressButton, i18n.N("desk.step_send_to", 5))
 		click(b.PressButton, i18n.T("desk.send_as_is"))
-		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true false}", "leave o", "show new",
-			meeting.Publish{})
+		b.AssertCalls(
+			"open o",
+			"copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true false}",
+			"leave o",
+			"show new",
+			meeting.Publish{},
+		)
 		if clicks > 6 {
 			t.Errorf("%d clicks", clicks)
 		}
@@ -60,7 +68,11 @@ func TestNextMeetingCopiesOnlyTickedItems(t *testing.T) {
 		b.TapIconButton(i18n.T("next.review_tasks"))
 		b.TapIconButton(i18n.N("next.other_items", 5))
 		b.PressButton(i18n.T("desk.create"))
-		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[land] true false false false}", "show new")
+		b.AssertCalls(
+			"open m",
+			"copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[land] true false false false}",
+			"show new",
+		)
 	})
 }
 
@@ -123,9 +135,16 @@ func TestDetailsOfPublishedMeetingOmitTimeAndPlace(t *testing.T) {
 func fakeAfterCancellation() *desktest.Fake {
 	f := desktest.NewFake(desktest.CancelledMeetingView())
 	cancelled := []string{protocol.ChangedCancelled}
-	f.InvitationEmails = protocol.Invitations{Due: 1, Text: "Thông báo hủy",
-		Copies: []protocol.InvitationCopy{{Form: protocol.InvitationAsText, At: desktest.SampleMeetingStartTime.AddDate(0, 0, -5), Changes: cancelled}},
-		People: []protocol.Invitee{{Person: "ha", Name: "Lê Thu Hà", Phone: "0912345678", Copy: protocol.InvitationAsText, Outdated: true, Changes: cancelled}}}
+	f.InvitationEmails = protocol.Invitations{
+		Due:  1,
+		Text: "Thông báo hủy",
+		Copies: []protocol.InvitationCopy{
+			{Form: protocol.InvitationAsText, At: desktest.SampleMeetingStartTime.AddDate(0, 0, -5), Changes: cancelled},
+		},
+		People: []protocol.Invitee{
+			{Person: "ha", Name: "Lê Thu Hà", Phone: "0912345678", Copy: protocol.InvitationAsText, Outdated: true, Changes: cancelled},
+		},
+	}
 	return f
 }
 
@@ -147,7 +166,8 @@ func TestCancelNeedsReasonAndConfirmation(t *testing.T) {
 			b.Fake.PendingCallbacks[attempt](result)
 		}
 		b.AssertCalls("POST /v1/meetings/m/commands Cancel{Reason:Bão}", "POST /v1/meetings/m/commands Cancel{Reason:Bão}")
-		if !b.ShowsText(i18n.T("emails.cancel_unknown")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.N("emails.send_cancel", 1)) {
+		if !b.ShowsText(i18n.T("emails.cancel_unknown")) ||
+			slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.N("emails.send_cancel", 1)) {
 			t.Error("those who were not told are missing, or e-mail is offered without a mail server")
 		}
 		b.TapCard("Lê Thu Hà")
@@ -179,9 +199,19 @@ func TestLifecycleScreenshots(t *testing.T) {
 	suite.TakeScreenshot(t, "reschedule", published, wide, i18n.Vietnamese, light, moveIntoBookedHall)
 	suite.TakeScreenshot(t, "next-meeting", published, wide, i18n.Vietnamese, light, openNextMeetingForm)
 	suite.TakeScreenshot(t, "next-meeting-phone-en-dark", published, phone, i18n.English, desktest.DarkTheme, openNextMeetingForm)
-	suite.TakeScreenshot(t, "cancel-200", published, wide, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.PressMenuItem(pageMenu, i18n.T("schedule.cancel")) })
+	suite.TakeScreenshot(t, "cancel-200", published, wide, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) {
+		b.PressMenuItem(pageMenu, i18n.T("schedule.cancel"))
+	})
 	suite.TakeScreenshot(t, "cancelled", fakeAfterCancellation, wide, i18n.Vietnamese, light, nil)
-	suite.TakeScreenshot(t, "cancelled-notify-phone", fakeAfterCancellation, phone, i18n.Vietnamese, light, func(b harness) { b.ShowTab("desk.tab_invitation") })
+	suite.TakeScreenshot(
+		t,
+		"cancelled-notify-phone",
+		fakeAfterCancellation,
+		phone,
+		i18n.Vietnamese,
+		light,
+		func(b harness) { b.ShowTab("desk.tab_invitation") },
+	)
 }
 
 func TestEndMovesWithTheStartUntilItIsEdited(t *testing.T) {

@@ -64,15 +64,26 @@ func New(services Services, meetingID string, o Options) *Desk {
 		o.Votes.Attach(o.Stack)
 	}
 	openLog := func(title, hash string) {
-		auditlog.New(host, services.Editor.RoomAdmin, true, auditlog.Filter{File: hash}).Push(host, i18n.Join(": ", i18n.T("audit.who_opened"), title))
+		auditlog.New(host, services.Editor.RoomAdmin, true, auditlog.Filter{File: hash}).
+			Push(host, i18n.Join(": ", i18n.T("audit.who_opened"), title))
 	}
 	bodies := units.New(host, services.Units, units.Links{})
 	people := roomadmin.New(host, services.Room)
 	return &Desk{host: host, votes: o.Votes, Editor: editor.New(host, meetingID, services.Editor, editor.Options{
-		MeetingForms: meetingform.New(host, services.MeetingForms, o.OpenNewMeeting), FilePicker: filepicker.New(host, o.Files),
-		OnOpenLog: openLog, Votes: o.Votes, ShowTab: o.ShowTab, OnOpenDocument: o.OpenDocument, OnOpenFile: o.OpenFile, OnOpenOfficial: o.OpenOfficial,
-		OnOpenRules: rules.New(host, services.Rules).Open, OnOpenBody: bodies.OpenBody, OnOpenIssuing: bodies.OpenIssuing,
-		OnImportPeople: people.OpenPeopleImportPage, OnOpenPerson: people.OpenPersonForm})}
+		MeetingForms:   meetingform.New(host, services.MeetingForms, o.OpenNewMeeting),
+		FilePicker:     filepicker.New(host, o.Files),
+		OnOpenLog:      openLog,
+		Votes:          o.Votes,
+		ShowTab:        o.ShowTab,
+		OnOpenDocument: o.OpenDocument,
+		OnOpenFile:     o.OpenFile,
+		OnOpenOfficial: o.OpenOfficial,
+		OnOpenRules:    rules.New(host, services.Rules).Open,
+		OnOpenBody:     bodies.OpenBody,
+		OnOpenIssuing:  bodies.OpenIssuing,
+		OnImportPeople: people.OpenPeopleImportPage,
+		OnOpenPerson:   people.OpenPersonForm,
+	})}
 }
 
 // Close saves the valid input of an open autosaving form. Later responses are ignored, and uploads continue.

@@ -28,7 +28,12 @@ func TestCopyMeetingFromList(t *testing.T) {
 		b.TapIconButton(i18n.N("desk.copy_documents", 4))
 		b.TextFieldAt(1).SetText("Phiên họp thường kỳ")
 		b.PressButton(i18n.T("desk.create"))
-		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[] true true true false}", "leave o", "show new")
+		b.AssertCalls(
+			"open o",
+			"copy o as Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[] true true true false}",
+			"leave o",
+			"show new",
+		)
 	})
 }
 
@@ -38,7 +43,11 @@ func TestCopyThisMeeting(t *testing.T) {
 	suite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		b.PressMenuItem(pageMenu, i18n.T("desk.copy_this"))
 		b.PressButton(i18n.T("desk.create"))
-		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[] true false true false}", "show new")
+		b.AssertCalls(
+			"open m",
+			"copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[] true false true false}",
+			"show new",
+		)
 		b.Fake.RecordedCalls = nil
 		b.PressMenuItem(pageMenu, i18n.T("desk.copy_this"))
 		b.Fake.View.Exists = false

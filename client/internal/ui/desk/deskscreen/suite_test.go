@@ -27,15 +27,28 @@ func openNewMeeting(f *desktest.Fake) func(string, error) {
 
 var suite = desktest.Suite[*Desk](func(f *desktest.Fake) (*Desk, *pane.Host) {
 	page := desktest.NewMeetingPage()
-	desk := New(Services{Device: f, Drafts: f, Rules: f, Units: f,
+	desk := New(Services{
+		Device:       f,
+		Drafts:       f,
+		Rules:        f,
+		Units:        f,
 		MeetingForms: meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f},
 		Room:         roomadmin.Services{Agenda: f, RoomAdmin: f},
-		Editor: editor.Services{Agenda: f, Commands: f, MeetingAdmin: f, RoomAdmin: f,
+		Editor: editor.Services{
+			Agenda:       f,
+			Commands:     f,
+			MeetingAdmin: f,
+			RoomAdmin:    f,
 			Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library},
 			Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
-			Invitations:  invitations.Services{Agenda: f, Official: f}}},
-		"m", Options{Files: desktest.DialogWithTwoFiles, ShowTab: page.Show,
-			NavigationCallbacks: shell.NavigationCallbacks{Stack: page.Stack, Update: page.Refresh, OpenNewMeeting: openNewMeeting(f)}})
+			Invitations:  invitations.Services{Agenda: f, Official: f},
+		},
+	},
+		"m", Options{
+			Files:               desktest.DialogWithTwoFiles,
+			ShowTab:             page.Show,
+			NavigationCallbacks: shell.NavigationCallbacks{Stack: page.Stack, Update: page.Refresh, OpenNewMeeting: openNewMeeting(f)},
+		})
 	page.Desk = desk
 	page.Refresh()
 	return desk, desk.host
@@ -44,5 +57,6 @@ var suite = desktest.Suite[*Desk](func(f *desktest.Fake) (*Desk, *pane.Host) {
 // startNewMeeting does what the buttons of the list of meetings do.
 func startNewMeeting(b harness, isCopy bool) {
 	f := b.Fake
-	meetingform.New(b.Host, meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, openNewMeeting(f)).OpenFromList(f.MeetingList, isCopy)
+	meetingform.New(b.Host, meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, openNewMeeting(f)).
+		OpenFromList(f.MeetingList, isCopy)
 }

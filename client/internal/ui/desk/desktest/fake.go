@@ -112,7 +112,17 @@ func (r *Fake) CreateMeeting(f desk.MeetingForm) (id string, err error) {
 }
 
 func (r *Fake) AddItem(_ string, f desk.ItemForm, before meeting.ItemID) (meeting.ItemID, error) {
-	return "new", r.recordCommand("add %s|%s|%s|%s|%d|%t|%v%s", f.Title, f.Unit, f.Reporter, f.Kind, f.PlannedMinutes, f.Restricted, f.Audience, formatParentSuffix(f.Parent))
+	return "new", r.recordCommand(
+		"add %s|%s|%s|%s|%d|%t|%v%s",
+		f.Title,
+		f.Unit,
+		f.Reporter,
+		f.Kind,
+		f.PlannedMinutes,
+		f.Restricted,
+		f.Audience,
+		formatParentSuffix(f.Parent),
+	)
 }
 
 // UpdateItem applies change to an agenda item in the fake's view. It does nothing while the fake is set to refuse
@@ -130,7 +140,12 @@ func (r *Fake) FindDocument(_ string, i meeting.ItemID, d meeting.DocumentID) (m
 	for _, item := range r.View.Items {
 		for _, x := range item.Documents {
 			if item.ID == i && x.ID == d {
-				return meeting.Document{ID: d, Title: x.Title, Kind: x.Kind, Versions: []meeting.Version{{Number: x.Version, Hash: x.Hash, Name: x.FileName, Pages: x.PageCount}}}, true
+				return meeting.Document{
+					ID:       d,
+					Title:    x.Title,
+					Kind:     x.Kind,
+					Versions: []meeting.Version{{Number: x.Version, Hash: x.Hash, Name: x.FileName, Pages: x.PageCount}},
+				}, true
 			}
 		}
 	}
@@ -223,5 +238,10 @@ func applyOnSuccessBeforeDone(done func(error), apply func()) func(error) {
 
 // NewFake creates a fake with the given meeting, a sample meeting list and a sample roster.
 func NewFake(view desk.MeetingEditorView) *Fake {
-	return &Fake{MeetingList: meetingsView(), View: view, Roster: SampleRosterView(), ContactsByPerson: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
+	return &Fake{
+		MeetingList:      meetingsView(),
+		View:             view,
+		Roster:           SampleRosterView(),
+		ContactsByPerson: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}},
+	}
 }

@@ -16,7 +16,11 @@ type FakeFileBrowser struct{}
 
 // Roots implements filepicker.FileBrowser.
 func (FakeFileBrowser) Roots() []filepicker.Folder {
-	return []filepicker.Folder{{Name: i18n.T("files.downloads"), Path: "/tai"}, {Name: i18n.T("files.documents"), Path: "/tai/lieu"}, {Name: "USB", Path: "/usb"}}
+	return []filepicker.Folder{
+		{Name: i18n.T("files.downloads"), Path: "/tai"},
+		{Name: i18n.T("files.documents"), Path: "/tai/lieu"},
+		{Name: "USB", Path: "/usb"},
+	}
 }
 
 // List implements filepicker.FileBrowser.
@@ -29,11 +33,17 @@ func (FakeFileBrowser) List(folder string) (filepicker.FolderListing, error) {
 	case "/tai/lieu":
 		l.ParentPath = "/tai"
 		for n := range 4 {
-			l.Files = append(l.Files, filepicker.FileEntry{File: desk.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000}, ModifiedAt: SampleMeetingStartTime.Add(time.Duration(n) * time.Hour)})
+			l.Files = append(l.Files, filepicker.FileEntry{
+				File:       desk.File{Name: fmt.Sprintf("%d. Tờ trình về dự toán ngân sách năm 2027.pdf", n+1), Size: 4_200_000},
+				ModifiedAt: SampleMeetingStartTime.Add(time.Duration(n) * time.Hour),
+			})
 		}
 	case "/many":
 		for n := range filepicker.MaxFiles + 3 {
-			l.Files = append(l.Files, filepicker.FileEntry{File: desk.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1}, ModifiedAt: SampleMeetingStartTime})
+			l.Files = append(l.Files, filepicker.FileEntry{
+				File:       desk.File{Name: fmt.Sprintf("%d.pdf", n), Size: 1},
+				ModifiedAt: SampleMeetingStartTime,
+			})
 		}
 	default:
 		return l, os.ErrPermission
@@ -65,8 +75,11 @@ func (FakeFileDialog) Browser() filepicker.FileBrowser { return nil }
 // FiveSampleFiles holds five files. The names of four files match agenda items of DraftMeetingView; the fifth name
 // matches no item.
 var FiveSampleFiles = []desk.File{
-	{Name: "1. Báo cáo KTXH tháng 11.pdf", Size: 4_200_000}, {Name: "Mục 3 - Tờ trình quy hoạch.pdf", Size: 18_400_000},
-	{Name: "De an chuyen doi so.pdf", Size: 900_000}, {Name: "02_Phụ lục 1 Thu ngân sách.pdf", Size: 640_000}, {Name: "scan0001.pdf", Size: -1},
+	{Name: "1. Báo cáo KTXH tháng 11.pdf", Size: 4_200_000},
+	{Name: "Mục 3 - Tờ trình quy hoạch.pdf", Size: 18_400_000},
+	{Name: "De an chuyen doi so.pdf", Size: 900_000},
+	{Name: "02_Phụ lục 1 Thu ngân sách.pdf", Size: 640_000},
+	{Name: "scan0001.pdf", Size: -1},
 }
 
 // GenerateManyFiles returns 500 files with realistic names. Some names match agenda items by number or title, some are

@@ -50,12 +50,20 @@ func (p *MeetingPage) Refresh() {
 	tabs := []pane.Tab{agenda, people, invitation}
 	step := p.Desk.NextStep()
 	menu := p.Desk.Menu()
-	h := widget.PageHeader{Subtitle: step.Missing, Menu: menu, SelectedTab: slices.Index(tabs, p.shown), OnTab: func(i int) { p.Show(tabs[i]) },
-		Tabs: []string{i18n.T("agenda.title"), i18n.T("agenda.people"), i18n.T("desk.tab_invitation")}, IsCompact: true}
+	h := widget.PageHeader{
+		Subtitle:    step.Missing,
+		Menu:        menu,
+		SelectedTab: slices.Index(tabs, p.shown),
+		OnTab:       func(i int) { p.Show(tabs[i]) },
+		Tabs:        []string{i18n.T("agenda.title"), i18n.T("agenda.people"), i18n.T("desk.tab_invitation")},
+		IsCompact:   true,
+	}
 	if step.Run != nil {
 		h.Actions = []fyne.CanvasObject{widget.NewButton(step.Label, widget.ButtonFilled, func() { p.Desk.NextStep().Run() })}
 	}
-	if p.header.RebuildIfChanged([]any{step.Label, step.Missing, len(menu), h.SelectedTab}, func() fyne.CanvasObject { return h.Build(nil) }) {
+	if p.header.RebuildIfChanged([]any{step.Label, step.Missing, len(menu), h.SelectedTab}, func() fyne.CanvasObject {
+		return h.Build(nil)
+	}) {
 		p.Stack.Base().Refresh()
 	}
 	p.Stack.Refresh()

@@ -123,8 +123,16 @@ func (r *Fake) sendInvitations(request protocol.SendInvitations) {
 		case request.Withdraw && p.State == protocol.EmailSent:
 			r.InvitationEmails.People[i].State = protocol.EmailWithdrawn
 			r.InvitationEmails.People[i].Outdated = false
-		case !request.Withdraw && (p.Mail != "" && (p.State == "" || p.State == protocol.EmailSent && p.Outdated) || slices.Contains(request.People, p.Person)):
-			r.InvitationEmails.People[i] = protocol.Invitee{Person: p.Person, Name: p.Name, Mail: p.Mail, Phone: p.Phone, State: protocol.EmailSent, At: SampleMeetingStartTime.AddDate(0, 0, -4)}
+		case !request.Withdraw &&
+			(p.Mail != "" && (p.State == "" || p.State == protocol.EmailSent && p.Outdated) || slices.Contains(request.People, p.Person)):
+			r.InvitationEmails.People[i] = protocol.Invitee{
+				Person: p.Person,
+				Name:   p.Name,
+				Mail:   p.Mail,
+				Phone:  p.Phone,
+				State:  protocol.EmailSent,
+				At:     SampleMeetingStartTime.AddDate(0, 0, -4),
+			}
 		}
 	}
 }

@@ -11,7 +11,14 @@ import (
 
 // PreviewCopy returns a fixed summary with the fake's UnfinishedItems.
 func (r *Fake) PreviewCopy(string) (desk.CopySummary, bool) {
-	return desk.CopySummary{Unfinished: r.UnfinishedItems, PersonCount: 6, ItemCount: 5, DocumentCount: 4, SkippedCount: 1, HasSeatPlan: true}, r.View.Exists
+	return desk.CopySummary{
+		Unfinished:    r.UnfinishedItems,
+		PersonCount:   6,
+		ItemCount:     5,
+		DocumentCount: 4,
+		SkippedCount:  1,
+		HasSeatPlan:   true,
+	}, r.View.Exists
 }
 
 // CopyMeeting records the call.
@@ -22,7 +29,12 @@ func (r *Fake) CopyMeeting(sourceID string, f desk.MeetingForm, options desk.Cop
 // ScheduleConflicts returns the fake's Bookings that need the form's place.
 func (r *Fake) ScheduleConflicts(meetingID, _ string, f desk.MeetingForm) (out []desk.ScheduleConflict) {
 	for _, other := range r.Bookings {
-		samePlace, _ := other.ConflictWith(protocol.Booking{Meeting: meetingID, Place: f.Place, Starts: f.Starts, Ends: f.Ends})
+		samePlace, _ := other.ConflictWith(protocol.Booking{
+			Meeting: meetingID,
+			Place:   f.Place,
+			Starts:  f.Starts,
+			Ends:    f.Ends,
+		})
 		if samePlace {
 			out = append(out, desk.ScheduleConflict{Other: other, SamePlace: true})
 		}
@@ -32,13 +44,22 @@ func (r *Fake) ScheduleConflicts(meetingID, _ string, f desk.MeetingForm) (out [
 
 // SampleUnfinishedItems returns two postponed items.
 func SampleUnfinishedItems() []desk.UnfinishedItem {
-	return []desk.UnfinishedItem{{ID: "land", Title: "Phương án bồi thường, hỗ trợ, tái định cư dự án đường ven sông giai đoạn 2", DocumentCount: 3}, {ID: "market", Title: "Sắp xếp chợ trung tâm"}}
+	return []desk.UnfinishedItem{
+		{ID: "land", Title: "Phương án bồi thường, hỗ trợ, tái định cư dự án đường ven sông giai đoạn 2", DocumentCount: 3},
+		{ID: "market", Title: "Sắp xếp chợ trung tâm"},
+	}
 }
 
 // SampleBooking returns another meeting in the hall, one week after the sample meeting.
 func SampleBooking() protocol.Booking {
 	starts := SampleMeetingStartTime.AddDate(0, 0, 7)
-	return protocol.Booking{Meeting: "other", Title: "Họp Ban Chỉ đạo chuyển đổi số", Place: "Hội trường", Starts: starts, Ends: starts.Add(2 * time.Hour)}
+	return protocol.Booking{
+		Meeting: "other",
+		Title:   "Họp Ban Chỉ đạo chuyển đổi số",
+		Place:   "Hội trường",
+		Starts:  starts,
+		Ends:    starts.Add(2 * time.Hour),
+	}
 }
 
 // ReschedulableMeetingView returns a published meeting that can be rescheduled and cancelled.

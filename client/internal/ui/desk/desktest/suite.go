@@ -52,7 +52,10 @@ func NewHost(f *Fake) *pane.Host {
 // NewSession opens the fake's meeting on a pane.Host whose bottom page is empty.
 func NewSession(f *Fake) *meetingedit.Session {
 	m := meetingedit.New(NewHost(f), "m", f, f.MeetingEditorView)
-	m.Host.Refresh = func() { m.Reload(); m.Host.Stack.Refresh() }
+	m.Host.Refresh = func() {
+		m.Reload()
+		m.Host.Stack.Refresh()
+	}
 	m.Reload()
 	return m
 }
@@ -87,7 +90,15 @@ func (s Suite[U]) RunWithFake(t *testing.T, f *Fake, size fyne.Size, run func(Ha
 
 // TakeScreenshot shows the UI, calls the open function (if not nil) to reach the screen under test, and checks that
 // screen with uitest.AssertScreenshot.
-func (s Suite[U]) TakeScreenshot(t *testing.T, name string, fake func() *Fake, size fyne.Size, language i18n.Language, o theme.Options, open func(Harness[U])) {
+func (s Suite[U]) TakeScreenshot(
+	t *testing.T,
+	name string,
+	fake func() *Fake,
+	size fyne.Size,
+	language i18n.Language,
+	o theme.Options,
+	open func(Harness[U]),
+) {
 	uitest.AssertScreenshot(t, name, language, o, size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		return s.open(t, fake(), o, size, open)
 	})
@@ -123,7 +134,11 @@ func (s Suite[U]) AssertNotClipped(t *testing.T, pages map[string]func(Harness[U
 			t.Run(name+" "+d.String(), func(t *testing.T) {
 				i18n.SetLanguage(d.Language)
 				defer i18n.SetLanguage(i18n.Vietnamese)
-				d.CheckLayout(t, s.open(t, fakeWithLongestTexts(), theme.Options{Mode: theme.Light, Scale: d.Scale}, PhoneWindowSize, open), nil)
+				d.CheckLayout(
+					t,
+					s.open(t, fakeWithLongestTexts(), theme.Options{Mode: theme.Light, Scale: d.Scale}, PhoneWindowSize, open),
+					nil,
+				)
 			})
 		}
 	}
@@ -140,7 +155,12 @@ func (s Suite[U]) open(t *testing.T, f *Fake, o theme.Options, size fyne.Size, o
 // NewUndoRedoChecker returns a function that tests one edit of a draft meeting. That function runs the edit, undoes it
 // and redoes it. It compares the service calls of the three stages with its done, undone and redone arguments. If
 // redone is nil, it skips the redo.
-func (s Suite[U]) NewUndoRedoChecker(undo, redo func(Harness[U])) func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []any) {
+func (s Suite[U]) NewUndoRedoChecker(undo, redo func(Harness[U])) func(
+	t *testing.T,
+	name string,
+	step func(Harness[U]),
+	done, undone, redone []any,
+) {
 	return func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []any) {
 		t.Run(name, func(t *testing.T) {
 			s.Run(t, DraftMeetingView(), func(b Harness[U]) {

@@ -15,22 +15,62 @@ import (
 // "hanh" administers the unit "economy".
 func FakeWithUnits() *Fake {
 	f := FakeWithDraftMeeting()
-	room := roster.State{People: map[roster.PersonID]roster.Person{}, Locked: map[roster.PersonID]bool{"em": true},
-		VotingRules: map[roster.RuleID]roster.Rule{"r": {ID: "r", Name: "Quy chế làm việc của Ủy ban nhân dân"}, "s": {ID: "s", Name: "Nội quy kỳ họp Hội đồng nhân dân"}}}
-	for i, p := range []roster.Person{{ID: "an", Name: "Nguyễn Văn An", Position: "Chủ tịch"}, {ID: "hanh", Name: "Ngô Thị Hạnh", Position: "Trưởng phòng"},
-		{ID: "chi", Name: "Vũ Thị Chi", Position: "Chuyên viên"}, {ID: "em", Name: "Đỗ Văn Em", Position: "Chuyên viên"}, {ID: "lan", Name: "Đỗ Thị Lan", Admin: true}} {
+	room := roster.State{
+		People: map[roster.PersonID]roster.Person{},
+		Locked: map[roster.PersonID]bool{"em": true},
+		VotingRules: map[roster.RuleID]roster.Rule{
+			"r": {ID: "r", Name: "Quy chế làm việc của Ủy ban nhân dân"},
+			"s": {ID: "s", Name: "Nội quy kỳ họp Hội đồng nhân dân"},
+		},
+	}
+	for i, p := range []roster.Person{
+		{ID: "an", Name: "Nguyễn Văn An", Position: "Chủ tịch"},
+		{ID: "hanh", Name: "Ngô Thị Hạnh", Position: "Trưởng phòng"},
+		{ID: "chi", Name: "Vũ Thị Chi", Position: "Chuyên viên"},
+		{ID: "em", Name: "Đỗ Văn Em", Position: "Chuyên viên"},
+		{ID: "lan", Name: "Đỗ Thị Lan", Admin: true},
+	} {
 		p.Kind = roster.KindPerson
 		p.Order = i + 1
 		room.People[p.ID] = p
 	}
 	room.Org = org.Apply(room.Org, org.Change{
-		Units: []org.Unit{{ID: "commune", Name: "Ủy ban nhân dân xã Tân Minh"}, {ID: "economy", Parent: "commune", Name: "Phòng Kinh tế", Admins: []org.PersonID{"hanh"}},
-			{ID: "land", Parent: "economy", Name: "Tổ Địa chính"}, {ID: "office", Parent: "commune", Name: "Văn phòng HĐND và UBND"}, {ID: "old", Parent: "commune", Name: "Ban Tài chính", Dissolved: true}},
-		Positions: []org.Position{{Person: "an", Unit: "commune", Title: "Chủ tịch"}, {Person: "hanh", Unit: "economy", Title: "Trưởng phòng", Period: org.Period{From: "2025-07-01"}},
-			{Person: "an", Unit: "economy", Title: "Trưởng phòng", Period: org.Period{From: "1998-03-02", Until: "2025-06-30"}},
+		Units: []org.Unit{
+			{ID: "commune", Name: "Ủy ban nhân dân xã Tân Minh"},
+			{
+				ID:     "economy",
+				Parent: "commune",
+				Name:   "Phòng Kinh tế",
+				Admins: []org.PersonID{"hanh"},
+			},
+			{ID: "land", Parent: "economy", Name: "Tổ Địa chính"},
+			{ID: "office", Parent: "commune", Name: "Văn phòng HĐND và UBND"},
+			{ID: "old", Parent: "commune", Name: "Ban Tài chính", Dissolved: true},
+		},
+		Positions: []org.Position{{Person: "an", Unit: "commune", Title: "Chủ tịch"}, {
+			Person: "hanh",
+			Unit:   "economy",
+			Title:  "Trưởng phòng",
+			Period: org.Period{From: "2025-07-01"},
+		},
+			{
+				Person: "an",
+				Unit:   "economy",
+				Title:  "Trưởng phòng",
+				Period: org.Period{From: "1998-03-02", Until: "2025-06-30"},
+			},
 			{Person: "chi", Unit: "land", Title: "Chuyên viên"}, {Person: "em", Unit: "economy", Title: "Chuyên viên"}},
-		Bodies: []org.Body{{ID: "committee", Version: 1, Name: "Ủy ban nhân dân xã", Unit: "office", Rules: []string{"r"},
-			Members: []org.Membership{{Person: "an", Role: org.Chairman, Period: org.Period{From: "2025-07-01"}}, {Person: "hanh", Period: org.Period{Until: "2031-06-30"}}}}},
+		Bodies: []org.Body{{
+			ID:      "committee",
+			Version: 1,
+			Name:    "Ủy ban nhân dân xã",
+			Unit:    "office",
+			Rules:   []string{"r"},
+			Members: []org.Membership{
+				{Person: "an", Role: org.Chairman, Period: org.Period{From: "2025-07-01"}},
+				{Person: "hanh", Period: org.Period{Until: "2031-06-30"}},
+			},
+		}},
 	})
 	f.Units = admin.OrgView{Room: room, Me: roster.Actor{Person: "lan", Today: org.DateOf(SampleMeetingStartTime)}}
 	return f
@@ -49,7 +89,19 @@ func (r *Fake) CreatePerson(request protocol.CreatePersonRequest, done func(erro
 	}
 	p := request.Person
 	contact := request.Contact
-	r.recordAsync(done, "add person %s|%s|%s|%d|%t|%s%s PIN %d digits%s", p.Name, p.Position, p.Unit, p.Order, p.Admin, p.Kind, p.Until, len(request.PIN), contact.Mail+contact.Phone)
+	r.recordAsync(
+		done,
+		"add person %s|%s|%s|%d|%t|%s%s PIN %d digits%s",
+		p.Name,
+		p.Position,
+		p.Unit,
+		p.Order,
+		p.Admin,
+		p.Kind,
+		p.Until,
+		len(request.PIN),
+		contact.Mail+contact.Phone,
+	)
 	return "new"
 }
 
@@ -64,8 +116,26 @@ func (r *Fake) ApplyImport(_ protocol.ImportPreview, done func(error)) {
 func (r *Fake) UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([]admin.UnitMeeting, error)) {
 	next := SampleMeetingStartTime.AddDate(0, 0, 3)
 	done([]admin.UnitMeeting{
-		{MeetingRow: agenda.NewMeetingRow(protocol.MeetingSummary{ID: "next", Title: "Phiên họp thường kỳ tháng 11", Place: "Hội trường", Phase: "published", Starts: next, Body: "committee", HostUnit: "office"}, next),
-			AttendingUnits: []org.UnitID{"commune", "economy"}, PreparingUnits: []org.UnitID{"land"}, Invitations: map[org.UnitID][]meeting.PersonID{"economy": nil}},
-		{MeetingRow: agenda.NewMeetingRow(protocol.MeetingSummary{ID: "past", Title: "Giao ban phòng", Phase: "closed", Starts: next.AddDate(0, 0, -14), HostUnit: "economy"}, next)},
+		{
+			MeetingRow: agenda.NewMeetingRow(protocol.MeetingSummary{
+				ID:       "next",
+				Title:    "Phiên họp thường kỳ tháng 11",
+				Place:    "Hội trường",
+				Phase:    "published",
+				Starts:   next,
+				Body:     "committee",
+				HostUnit: "office",
+			}, next),
+			AttendingUnits: []org.UnitID{"commune", "economy"},
+			PreparingUnits: []org.UnitID{"land"},
+			Invitations:    map[org.UnitID][]meeting.PersonID{"economy": nil},
+		},
+		{MeetingRow: agenda.NewMeetingRow(protocol.MeetingSummary{
+			ID:       "past",
+			Title:    "Giao ban phòng",
+			Phase:    "closed",
+			Starts:   next.AddDate(0, 0, -14),
+			HostUnit: "economy",
+		}, next)},
 	}, r.recordCommand("meetings of %s as %q", unit, role))
 }

@@ -64,7 +64,10 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 	p.emptyText = emptyText
 	p.searchField.OnChanged = func(string) { p.refreshList() }
 	p.searchField.OnCancelled = onLeave
-	p.table = table.New(table.Column{Title: i18n.T("desk.column_name"), Width: 200, Stretch: 1, Wraps: true}, table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2})
+	p.table = table.New(
+		table.Column{Title: i18n.T("desk.column_name"), Width: 200, Stretch: 1, Wraps: true},
+		table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2},
+	)
 	if p.MultiSelect {
 		p.table.OnSelectionChanged = p.readSelection
 	} else {

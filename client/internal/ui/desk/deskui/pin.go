@@ -20,9 +20,19 @@ func ShowPIN(h *pane.Host, name, pin string) {
 
 // ShowPINOrAdmissionCode opens a page that shows a PIN or an admission code in large digits.
 func ShowPINOrAdmissionCode(h *pane.Host, title, heading, digits, help string) {
-	h.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(title, h.Back, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, h.Back)),
-		widget.NewText(heading, widget.StyleHeading.Centered()), widget.NewText(FormatPIN(digits), widget.StyleLargeNumber.Centered()),
-		widget.NewText(help, widget.StyleSecondary.Centered()))})
+	h.Stack.Push(
+		pane.Page{
+			IsPanel: true,
+			Object: pane.FormLayout(
+				title,
+				h.Back,
+				widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, h.Back)),
+				widget.NewText(heading, widget.StyleHeading.Centered()),
+				widget.NewText(FormatPIN(digits), widget.StyleLargeNumber.Centered()),
+				widget.NewText(help, widget.StyleSecondary.Centered()),
+			),
+		},
+	)
 }
 
 // FormatPIN splits a PIN into groups of three digits for reading aloud.
@@ -57,6 +67,11 @@ func GeneratePIN() string {
 
 // ConfirmNewPIN asks before one person's PIN is replaced, and then calls set with a random PIN.
 func ConfirmNewPIN(h *pane.Host, set func(pin string)) {
-	ask := widget.Confirmation{Title: i18n.N("pins.ask", 1), HelpText: i18n.T("desk.new_pin_help"), YesLabel: i18n.T("pins.give"), NoLabel: i18n.T("common.cancel")}
+	ask := widget.Confirmation{
+		Title:    i18n.N("pins.ask", 1),
+		HelpText: i18n.T("desk.new_pin_help"),
+		YesLabel: i18n.T("pins.give"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
 	h.Confirm(ask, func() { set(GeneratePIN()) })
 }

@@ -67,10 +67,18 @@ func ChooseUnitFromTree(f *form.Form, in *form.Input, s org.State, first string)
 
 // NewHonorificDropDown creates the choice of a person's form of address.
 func NewHonorificDropDown(selected roster.Honorific) *IDDropDown[roster.Honorific] {
-	keys := map[roster.Honorific]string{roster.NoHonorific: "units.not_chosen", roster.Sir: "desk.honorific_sir", roster.Madam: "desk.honorific_madam",
-		roster.Comrade: "desk.address_comrade"}
-	return NewIDDropDown(i18n.T("desk.honorific"), []roster.Honorific{roster.NoHonorific, roster.Sir, roster.Madam, roster.Comrade}, selected,
-		func(h roster.Honorific) input.MenuOption { return input.MenuOption{Label: i18n.T(keys[h])} })
+	keys := map[roster.Honorific]string{
+		roster.NoHonorific: "units.not_chosen",
+		roster.Sir:         "desk.honorific_sir",
+		roster.Madam:       "desk.honorific_madam",
+		roster.Comrade:     "desk.address_comrade",
+	}
+	return NewIDDropDown(
+		i18n.T("desk.honorific"),
+		[]roster.Honorific{roster.NoHonorific, roster.Sir, roster.Madam, roster.Comrade},
+		selected,
+		func(h roster.Honorific) input.MenuOption { return input.MenuOption{Label: i18n.T(keys[h])} },
+	)
 }
 
 // UnitOption returns a function that gives the menu option of a unit. The empty ID gets noneLabel.
@@ -94,7 +102,14 @@ func PersonNames(room roster.State, people []meeting.PersonID) string {
 
 // PickPeople opens a page on which the user selects among the people for whom offer is true. Those in chosen are
 // always offered, and selected. The page closes before onPicked is called.
-func PickPeople(h *pane.Host, title string, room roster.State, offer func(meeting.PersonID) bool, chosen []meeting.PersonID, onPicked func([]meeting.PersonID)) {
+func PickPeople(
+	h *pane.Host,
+	title string,
+	room roster.State,
+	offer func(meeting.PersonID) bool,
+	chosen []meeting.PersonID,
+	onPicked func([]meeting.PersonID),
+) {
 	var people []device.PersonRow
 	for _, p := range room.SortedPeople() {
 		if p.Kind == roster.KindPerson && (slices.Contains(chosen, p.ID) || offer(p.ID)) {
@@ -117,6 +132,12 @@ func LockButton(h *pane.Host, name string, locked bool, toggle func()) *widget.B
 		return widget.NewButton(i18n.T("accounts.unlock"), widget.ButtonTinted, toggle).WithIcon(icons.LogIn)
 	}
 	return widget.NewButton(i18n.T("accounts.lock"), widget.ButtonTinted, func() {
-		h.Confirm(widget.Confirmation{Title: i18n.T("accounts.lock_ask", name), HelpText: i18n.T("accounts.lock_help"), YesLabel: i18n.T("accounts.lock"), NoLabel: i18n.T("common.cancel"), Destructive: true}, toggle)
+		h.Confirm(widget.Confirmation{
+			Title:       i18n.T("accounts.lock_ask", name),
+			HelpText:    i18n.T("accounts.lock_help"),
+			YesLabel:    i18n.T("accounts.lock"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		}, toggle)
 	}).WithIcon(icons.Lock)
 }

@@ -72,10 +72,19 @@ type fileAssignmentPage struct {
 // A file that matches no item goes to fallbackItem, or stays unassigned if fallbackItem is "". rejectedNames holds the
 // names of unsupported files.
 func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting.ItemID, rejectedNames []string) {
-	x := &fileAssignmentPage{section: d, rejectedFileNames: rejectedNames, filesOverLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
+	x := &fileAssignmentPage{
+		section:           d,
+		rejectedFileNames: rejectedNames,
+		filesOverLimit:    max(len(files)-filepicker.MaxFiles, 0),
+		header:            pane.NewComponent(),
+		footer:            pane.NewComponent(),
+	}
 	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], fallbackItem)
-	x.table = table.New(table.Column{Title: i18n.T("desk.column_file"), Width: 220, Stretch: 2}, table.Column{Title: i18n.T("desk.files_to"), Width: 260, Stretch: 3},
-		table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1, Wraps: true})
+	x.table = table.New(
+		table.Column{Title: i18n.T("desk.column_file"), Width: 220, Stretch: 2},
+		table.Column{Title: i18n.T("desk.files_to"), Width: 260, Stretch: 3},
+		table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1, Wraps: true},
+	)
 	x.table.OnSelectionChanged = func() {}
 	x.refresh()
 	x.page = pane.WideLayout(i18n.T("desk.files_sort"), d.host.Back, x.footer.Object(), x.header.Object(), x.table)
@@ -85,7 +94,10 @@ func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting
 // matchFiles finds the agenda item for each file. If two files have equal names and sizes, the second file is uploaded
 // only if the user assigns it to an item by hand.
 func (x *fileAssignmentPage) matchFiles(files []desk.File, fallbackItem meeting.ItemID) {
-	find := newFileToItemMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
+	find := newFileToItemMatcher(
+		x.section.meeting.View.Items,
+		x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds),
+	)
 	renumbered := find.withoutFormalities(files)
 	sizes := map[string][]int64{}
 	for _, f := range files {
@@ -98,7 +110,8 @@ func (x *fileAssignmentPage) matchFiles(files []desk.File, fallbackItem meeting.
 				p.item = other
 			}
 		}
-		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted { // a number in a file name may be a position within this item
+		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted {
+			// a number in a file name may be a position within this item
 			p.contradictsNumber = false
 			p.isKeptInRestrictedItem = p.item != "" && p.item != fallbackItem
 			p.item = fallbackItem
@@ -168,20 +181,35 @@ func (x *fileAssignmentPage) buildHeader(reviewCount int) fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejectedFileNames), "", nil))
 	}
 	if x.filesOverLimit > 0 {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(x.filesOverLimit)), "", nil))
+		objects = append(objects, widget.NewBanner(
+			widget.BannerNotice,
+			i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(x.filesOverLimit)),
+			"",
+			nil,
+		))
 	}
 	if reviewCount > 0 && reviewCount < len(x.files) && len(x.files) > maxFilesWithoutReviewFilter {
 		at := map[bool]int{true: 1}[x.showOnlyFilesToReview]
-		objects = append(objects, input.NewChoice([]string{i18n.T("desk.files_all", i18n.FormatNumber(len(x.files))), i18n.T("desk.files_odd", i18n.FormatNumber(reviewCount))}, at, func(n int) {
-			x.showOnlyFilesToReview = n == 1
-			x.section.host.Refresh()
-		}))
+		objects = append(objects,
+			input.NewChoice(
+				[]string{
+					i18n.T("desk.files_all", i18n.FormatNumber(len(x.files))),
+					i18n.T("desk.files_odd", i18n.FormatNumber(reviewCount)),
+				},
+				at,
+				func(n int) {
+					x.showOnlyFilesToReview = n == 1
+					x.section.host.Refresh()
+				},
+			),
+		)
 	}
 	return widget.Column(theme.Gap, objects...)
 }
 
 func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
-	x.uploadButton = widget.NewButton("", widget.ButtonFilled, x.upload).WithIcon(icons.Upload).WithDoubleTapGuard() // the key press that opened the page must not start the upload
+	// the key press that opened the page must not start the upload
+	x.uploadButton = widget.NewButton("", widget.ButtonFilled, x.upload).WithIcon(icons.Upload).WithDoubleTapGuard()
 	x.uploadButton.SetLabel(i18n.N("desk.files_send", uploadCount))
 	x.uploadButton.SetEnabled(uploadCount > 0)
 	return widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, x.section.host.Back), x.uploadButton)

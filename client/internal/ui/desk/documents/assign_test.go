@@ -108,7 +108,10 @@ func TestManyFilesAtOnce(t *testing.T) {
 			if cut := uitest.HorizontalOverflows(b.Canvas); len(cut) > 0 {
 				t.Errorf("%v: cut off: %q", size, cut[:min(len(cut), 3)])
 			}
-			if !b.ShowsText(i18n.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " + i18n.T("desk.files_others", "35")) {
+			if !b.ShowsText(
+				i18n.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " +
+					i18n.T("desk.files_others", "35"),
+			) {
 				t.Error("the rejected files are not named")
 			}
 			// In the test data, 50 files match no agenda item and 50 files repeat the name of an earlier file. One of
@@ -128,7 +131,11 @@ func TestManyFilesAtOnce(t *testing.T) {
 // When no file needs review any more, the page lists all files again.
 func TestManuallyAssignedFileNeedsNoReview(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openFileAssignmentPage(append(desktest.FiveSampleFiles[:4:4], desk.File{Name: "scan.pdf", Size: 5}, desk.File{Name: "scan.pdf", Size: 6}), "", nil)
+		b.UI.openFileAssignmentPage(
+			append(desktest.FiveSampleFiles[:4:4], desk.File{Name: "scan.pdf", Size: 5}, desk.File{Name: "scan.pdf", Size: 6}),
+			"",
+			nil,
+		)
 		list := desktest.FindAll[*table.Table](b.Canvas)[0]
 		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)
 		for _, left := range []int{1, 6} {

@@ -31,8 +31,12 @@ func (d *Section) announceSecrecyStamp() {
 			return // until a later refresh
 		}
 		d.announcedStamps = append(d.announcedStamps, u.ID)
-		d.host.Confirm(widget.Confirmation{Title: u.Name, HelpText: display.UploadWarnings(desk.Upload{SecrecyStamp: u.SecrecyStamp}),
-			YesLabel: i18n.T("editor.show"), NoLabel: i18n.T("common.close")}, func() { d.options.OnSelectItem(u.Item) })
+		d.host.Confirm(widget.Confirmation{
+			Title:    u.Name,
+			HelpText: display.UploadWarnings(desk.Upload{SecrecyStamp: u.SecrecyStamp}),
+			YesLabel: i18n.T("editor.show"),
+			NoLabel:  i18n.T("common.close"),
+		}, func() { d.options.OnSelectItem(u.Item) })
 	}
 }
 

@@ -36,7 +36,13 @@ func documentDetailsText(doc agenda.DocumentRow) string {
 	if doc.IsErased {
 		after = i18n.T("erase.chip")
 	}
-	return i18n.JoinWithDots(display.ConfidentialLabel(doc), after, doc.Kind, i18n.T("desk.pages_size", i18n.FormatNumber(doc.PageCount), i18n.FormatFileSize(doc.SizeBytes)), version)
+	return i18n.JoinWithDots(
+		display.ConfidentialLabel(doc),
+		after,
+		doc.Kind,
+		i18n.T("desk.pages_size", i18n.FormatNumber(doc.PageCount), i18n.FormatFileSize(doc.SizeBytes)),
+		version,
+	)
 }
 
 func (d *Section) findDocument(item meeting.ItemID, id meeting.DocumentID) (agenda.ItemRow, agenda.DocumentRow, bool) {
@@ -77,7 +83,9 @@ func (d *Section) BuildDocument(item meeting.ItemID, id meeting.DocumentID) []fy
 	objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", documentDetailsText(doc), doc.FileName, scan), widget.StyleSecondary)}
 	if warnings := d.uploadWarnings(id); warnings != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, warnings, i18n.T("common.close"), func() { d.uploads.cancel(string(id)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, warnings, i18n.T("common.close"), func() {
+			d.uploads.cancel(string(id))
+		}))
 	}
 	if rules := handling.Summary(doc.Handling); rules != "" {
 		objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
@@ -114,11 +122,20 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 	add(mayChange, icons.Pencil, i18n.T("desk.rename"), func() { d.renameDocument(item, doc) })
 	add(v.CanEdit && isOpenToAll, icons.RotateCw, i18n.T("desk.turn"), func() { d.openRotateForm(item, doc) })
 	add(v.CanEdit && isOpenToAll && desk.IsConvertible(doc.FileName) && d.host.Save != nil, icons.Download,
-		i18n.T("desk.original", strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))), func() { d.downloadOriginalFile(item, doc) })
+		i18n.T("desk.original", strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))), func() {
+			d.downloadOriginalFile(item, doc)
+		})
 	add(exists && v.CanEdit && i.Documents[0].ID != id, icons.ArrowUp, i18n.T("common.up"), func() { d.MoveOneStep(item, id, sortable.Up) })
-	add(exists && v.CanEdit && i.Documents[len(i.Documents)-1].ID != id, icons.ArrowDown, i18n.T("common.down"), func() { d.MoveOneStep(item, id, sortable.Down) })
+	add(exists && v.CanEdit && i.Documents[len(i.Documents)-1].ID != id, icons.ArrowDown, i18n.T("common.down"), func() {
+		d.MoveOneStep(item, id, sortable.Down)
+	})
 	add(d.mayTransfer(doc), icons.ChevronRight, i18n.T("desk.move_document"), func() { d.chooseOtherItem(item, doc) })
-	add(doc.Hash != "" && d.options.OnOpenLog != nil && d.options.MayReadLog(), icons.Eye, i18n.T("audit.who_opened"), func() { d.options.OnOpenLog(doc.Title, doc.Hash) })
+	add(
+		doc.Hash != "" && d.options.OnOpenLog != nil && d.options.MayReadLog(),
+		icons.Eye,
+		i18n.T("audit.who_opened"),
+		func() { d.options.OnOpenLog(doc.Title, doc.Hash) },
+	)
 	if exists && v.CanAttachDocuments && !v.IsUnitDraft {
 		out = append(out, d.handlingMenu(doc)...)
 	}
@@ -129,8 +146,12 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 // ConfirmRemove asks, and then removes a document.
 func (d *Section) ConfirmRemove(item meeting.ItemID, id meeting.DocumentID) {
 	if _, doc, ok := d.findDocument(item, id); ok {
-		d.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), YesLabel: i18n.T("common.remove"),
-			NoLabel: i18n.T("common.cancel"), Destructive: true}, func() { d.removeDocument(item, doc) })
+		d.host.Confirm(widget.Confirmation{
+			Title:       i18n.T("desk.remove_document_ask", doc.Title),
+			YesLabel:    i18n.T("common.remove"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		}, func() { d.removeDocument(item, doc) })
 	}
 }
 
@@ -146,7 +167,14 @@ func (d *Section) pickNewVersion(item meeting.ItemID, doc agenda.DocumentRow) {
 func (d *Section) openSignatures(title string, signatures []protocol.Signature) {
 	h := d.host
 	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
-		return pane.FormLayout(title, h.Back, nil, append([]fyne.CanvasObject{widget.NewText(i18n.T("signed.title"), widget.StyleHeading)}, pane.SignatureDetails(signatures, nil)...)...)
+		return pane.FormLayout(
+			title,
+			h.Back,
+			nil,
+			append([]fyne.CanvasObject{
+				widget.NewText(i18n.T("signed.title"), widget.StyleHeading),
+			}, pane.SignatureDetails(signatures, nil)...)...,
+		)
 	})
 }
 
@@ -161,15 +189,25 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
 	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
 	f.AddSuggestions(kind, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
-	e := &meetingedit.FormEditTracker[documentTitleAndKind]{Session: d.meeting, BaseValue: documentTitleAndKind{doc.Title, doc.Kind}, Merge: mergeTitleAndKind, Equal: sameTitleAndKind,
+	e := &meetingedit.FormEditTracker[documentTitleAndKind]{
+		Session:   d.meeting,
+		BaseValue: documentTitleAndKind{doc.Title, doc.Kind},
+		Merge:     mergeTitleAndKind,
+		Equal:     sameTitleAndKind,
 		Current: func() (documentTitleAndKind, bool) {
 			_, now, ok := d.findDocument(item, doc.ID)
 			return documentTitleAndKind{now.Title, now.Kind}, ok
 		},
 		Set: func(_, want documentTitleAndKind) error {
-			return d.meeting.Submit(meeting.RetitleDocument{Item: item, Document: doc.ID, Title: want.title, Type: want.kind})
+			return d.meeting.Submit(meeting.RetitleDocument{
+				Item:     item,
+				Document: doc.ID,
+				Title:    want.title,
+				Type:     want.kind,
+			})
 		},
-		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) }}
+		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) },
+	}
 	f.Autosave = func() error {
 		return e.Save(documentTitleAndKind{title.ValueOr(e.BaseValue.title), kind.ValueOr(e.BaseValue.kind)})
 	}

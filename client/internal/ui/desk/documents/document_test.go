@@ -83,8 +83,13 @@ func TestDownloadOriginalFile(t *testing.T) {
 }
 
 func sampleSignatures() []protocol.Signature {
-	return []protocol.Signature{{State: protocol.SignatureIntact, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2",
-		At: time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)}}
+	return []protocol.Signature{{
+		State:  protocol.SignatureIntact,
+		Name:   "Nguyễn Văn Minh",
+		Unit:   "Ủy ban nhân dân tỉnh",
+		Issuer: "CA phục vụ các cơ quan nhà nước G2",
+		At:     time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local),
+	}}
 }
 
 func TestDocumentShowsSignatures(t *testing.T) {

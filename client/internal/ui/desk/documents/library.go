@@ -53,7 +53,12 @@ func (d *Section) openLibraryPicker(item agenda.ItemRow) {
 			if c.IsLimited {
 				badge.Icon = icons.Lock
 			}
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: badge, Title: c.Title, Subtitle: c.Location, Compact: true}, func() { d.attachFromLibrary(c, item.ID) }))
+			objects = append(objects, widget.NewCard(widget.CardData{
+				Badge:    badge,
+				Title:    c.Title,
+				Subtitle: c.Location,
+				Compact:  true,
+			}, func() { d.attachFromLibrary(c, item.ID) }))
 		}
 		if len(choices) == 0 {
 			objects = append(objects, widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary))
@@ -91,8 +96,11 @@ func (d *Section) attachFromLibrary(c libraryChoice, item meeting.ItemID) {
 	display.ConfirmExposure(d.services.Library.Exposure(c.Source, to), d.host.Confirm, func() {
 		err := attach()
 		if err == nil {
-			d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.N("desk.did_documents", 1), Redo: attach,
-				Undo: func() error { return d.meeting.Submit(meeting.RemoveDocument{Item: item, Document: id}) }})
+			d.meeting.RecordUndoStep(meetingedit.UndoStep{
+				Description: i18n.N("desk.did_documents", 1),
+				Redo:        attach,
+				Undo:        func() error { return d.meeting.Submit(meeting.RemoveDocument{Item: item, Document: id}) },
+			})
 		}
 		d.host.Back()
 		d.meeting.ShowCommandResult(err)

@@ -34,7 +34,15 @@ func TestAttachFromLibraryAsksBeforeWideningAccess(t *testing.T) {
 
 func TestLibraryPickerScreenshot(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	suite.TakeScreenshot(t, "library-picker", fakeWithLibrary, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
-		b.UI.openLibraryPicker(b.UI.meeting.View.Items[0])
-	})
+	suite.TakeScreenshot(
+		t,
+		"library-picker",
+		fakeWithLibrary,
+		desktest.PortraitWindowSize,
+		i18n.Vietnamese,
+		desktest.LightTheme,
+		func(b harness) {
+			b.UI.openLibraryPicker(b.UI.meeting.View.Items[0])
+		},
+	)
 }

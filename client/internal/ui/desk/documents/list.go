@@ -47,7 +47,13 @@ func (d *Section) Rows(i agenda.ItemRow) (rows []table.Row) {
 		add("/upload/"+u.ID, icons.Upload, u.Name, uploadCell(u), 0)
 	}
 	for _, s := range d.submissionsOf(i.ID).AwaitingReview {
-		add("/submission/"+string(s.ID), icons.UserCheck, s.FileName, table.ChipCell(i18n.T("approving.waits"), widget.ChipWaiting), s.Pages)
+		add(
+			"/submission/"+string(s.ID),
+			icons.UserCheck,
+			s.FileName,
+			table.ChipCell(i18n.T("approving.waits"), widget.ChipWaiting),
+			s.Pages,
+		)
 	}
 	return rows
 }
@@ -171,7 +177,11 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, targe
 	}
 	err := move(target)()
 	if err == nil {
-		d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_document_move", doc.Title), Undo: move(from), Redo: move(target)})
+		d.meeting.RecordUndoStep(meetingedit.UndoStep{
+			Description: i18n.T("desk.did_document_move", doc.Title),
+			Undo:        move(from),
+			Redo:        move(target),
+		})
 	}
 	d.meeting.ShowCommandResult(err)
 }

@@ -31,8 +31,19 @@ var (
 		return regexp.MustCompile(`^\d{1,4}(?:[\s_\-]*|\.)(ttr|bc|tb|kh|qd|nq|cv|gm|bb|ubnd|hdnd)(?:[\s_.\-]|$)`)
 	})
 	// documentKindsByAbbreviation maps abbreviations to document kinds.
-	documentKindsByAbbreviation = map[string]string{"ttr": "Tờ trình", "bc": "Báo cáo", "nq": "Nghị quyết", "dtnq": "Dự thảo Nghị quyết", "qd": "Quyết định", "kh": "Kế hoạch", "pl": "Phụ lục",
-		"cv": "Công văn", "tb": "Thông báo", "bb": "Biên bản", "gm": "Giấy mời"}
+	documentKindsByAbbreviation = map[string]string{
+		"ttr":  "Tờ trình",
+		"bc":   "Báo cáo",
+		"nq":   "Nghị quyết",
+		"dtnq": "Dự thảo Nghị quyết",
+		"qd":   "Quyết định",
+		"kh":   "Kế hoạch",
+		"pl":   "Phụ lục",
+		"cv":   "Công văn",
+		"tb":   "Thông báo",
+		"bb":   "Biên bản",
+		"gm":   "Giấy mời",
+	}
 	separatorPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[\s_]+`) })
 )
 

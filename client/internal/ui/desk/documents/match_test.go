@@ -97,7 +97,15 @@ func FuzzFileNames(f *testing.F) {
 }
 
 func TestSplitLeadingItemNumber(t *testing.T) {
-	for name, want := range map[string]string{"3. bao cao.pdf": "3", "03_x.pdf": "3", "7a - y.pdf": "7a", "12.pdf": "12", "ttr-12.pdf": "", "2026 kế hoạch.pdf": "", "3bao.pdf": ""} {
+	for name, want := range map[string]string{
+		"3. bao cao.pdf":    "3",
+		"03_x.pdf":          "3",
+		"7a - y.pdf":        "7a",
+		"12.pdf":            "12",
+		"ttr-12.pdf":        "",
+		"2026 kế hoạch.pdf": "",
+		"3bao.pdf":          "",
+	} {
 		got := ""
 		if m := itemNumberPattern().FindStringSubmatch(name); m != nil {
 			got = m[1]
@@ -110,9 +118,20 @@ func TestSplitLeadingItemNumber(t *testing.T) {
 
 func TestFilesThatAreNumberedWithoutTheOpeningWords(t *testing.T) {
 	var items []agenda.ItemRow
-	for n, title := range []string{"Tuyên bố lý do", "Báo cáo tình hình KT-XH tháng 12/2026", "Tờ trình dự toán ngân sách năm 2027", "Kết luận cuộc họp"} {
+	for n, title := range []string{
+		"Tuyên bố lý do",
+		"Báo cáo tình hình KT-XH tháng 12/2026",
+		"Tờ trình dự toán ngân sách năm 2027",
+		"Kết luận cuộc họp",
+	} {
 		number := strconv.Itoa(n + 1)
-		items = append(items, agenda.ItemRow{ID: meeting.ItemID(number), Number: number, Title: title, Kind: meeting.ItemReport, CanReadDocuments: true})
+		items = append(items, agenda.ItemRow{
+			ID:               meeting.ItemID(number),
+			Number:           number,
+			Title:            title,
+			Kind:             meeting.ItemReport,
+			CanReadDocuments: true,
+		})
 	}
 	items[0].Kind = meeting.ItemOther
 	items[3].Kind = meeting.ItemOther

@@ -67,13 +67,20 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload desk.Upload) {
 	switch upload.Stage {
 	case desk.UploadFailed:
 		if isRetryable(upload.ErrorCode) {
-			row.OnRetry = func() { svc.RetryUpload(upload.ID); u.host.Refresh() }
+			row.OnRetry = func() {
+				svc.RetryUpload(upload.ID)
+				u.host.Refresh()
+			}
 		}
 		row.Set(widget.Failed, fraction, i18n.Refusal(upload.ErrorCode))
 	case desk.UploadDone:
 		row.Set(widget.Warning, 1, display.UploadWarnings(upload))
 	case desk.UploadSending:
-		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.FormatFileSize(upload.SentBytes), i18n.FormatFileSize(max(upload.TotalBytes, upload.SentBytes))))
+		row.Set(widget.Running, fraction, i18n.T(
+			"desk.sent_of",
+			i18n.FormatFileSize(upload.SentBytes),
+			i18n.FormatFileSize(max(upload.TotalBytes, upload.SentBytes)),
+		))
 	case desk.UploadProcessing:
 		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
@@ -152,7 +159,12 @@ func (u *uploadTracker) showsTotalProgress() bool {
 }
 
 func (u *uploadTracker) cancelAll() {
-	u.host.Confirm(widget.Confirmation{Title: i18n.T("desk.cancel_all_ask"), YesLabel: i18n.T("desk.cancel_all"), NoLabel: i18n.T("common.no"), Destructive: true}, func() {
+	u.host.Confirm(widget.Confirmation{
+		Title:       i18n.T("desk.cancel_all_ask"),
+		YesLabel:    i18n.T("desk.cancel_all"),
+		NoLabel:     i18n.T("common.no"),
+		Destructive: true,
+	}, func() {
 		for _, x := range u.unfinishedOrFailedUploads() {
 			if x.Stage != desk.UploadFailed {
 				u.cancel(x.ID)

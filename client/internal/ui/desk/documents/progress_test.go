@@ -56,7 +56,9 @@ func TestCombinedUploadProgress(t *testing.T) {
 func TestMissingGlyphsWarning(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.options.OnSelectItem("i2")
-		b.Fake.View.Uploads = []desk.Upload{{ID: "1", Item: "i2", Name: "x.pdf", TotalBytes: 100, SentBytes: 100, Stage: desk.UploadDone, MissingGlyphs: true}}
+		b.Fake.View.Uploads = []desk.Upload{
+			{ID: "1", Item: "i2", Name: "x.pdf", TotalBytes: 100, SentBytes: 100, Stage: desk.UploadDone, MissingGlyphs: true},
+		}
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("desk.lacks_letters")) {
 			t.Error("the warning is not shown")
@@ -94,8 +96,16 @@ func TestSecrecyStampInAnotherItemIsAnnouncedOnce(t *testing.T) {
 func showConversionWarnings(b harness) {
 	b.UI.options.OnSelectItem("i2")
 	b.Fake.View.Uploads = []desk.Upload{{
-		ID: "1", Item: "i2", Name: "Dự toán.xls", Stage: desk.UploadDone, LegacyTextConverted: true, MissingTextCount: 9,
-		MissingText: []protocol.MissingText{{Place: "cell", Ref: "Thu!L4", Words: "999.888"}, {Place: "paragraph", Start: "Điều 2. Xã không thu", Words: "không"}},
+		ID:                  "1",
+		Item:                "i2",
+		Name:                "Dự toán.xls",
+		Stage:               desk.UploadDone,
+		LegacyTextConverted: true,
+		MissingTextCount:    9,
+		MissingText: []protocol.MissingText{
+			{Place: "cell", Ref: "Thu!L4", Words: "999.888"},
+			{Place: "paragraph", Start: "Điều 2. Xã không thu", Words: "không"},
+		},
 	}}
 	b.Host.Refresh()
 }

@@ -50,7 +50,8 @@ func (d *Section) nameProposals(item meeting.ItemID) (out []nameProposal) {
 }
 
 func (d *Section) proposalPanel(item meeting.ItemID, p nameProposal) fyne.CanvasObject {
-	accept := widget.NewButton(i18n.T("desk.proposed_accept"), widget.ButtonTinted, func() { d.acceptProposal(item, p) }).WithIcon(icons.Check)
+	accept := widget.NewButton(i18n.T("desk.proposed_accept"), widget.ButtonTinted, func() { d.acceptProposal(item, p) }).
+		WithIcon(icons.Check)
 	return widget.NewPanel(widget.Column(8,
 		widget.NewText(i18n.T("desk.proposed_name"), widget.StyleSecondary),
 		widget.NewText(p.proposed.title, widget.StyleBody),
@@ -62,12 +63,21 @@ func (d *Section) proposalPanel(item meeting.ItemID, p nameProposal) fyne.Canvas
 func (d *Section) acceptProposal(item meeting.ItemID, p nameProposal) {
 	rename := func(to documentTitleAndKind) func() error {
 		return func() error {
-			return d.meeting.Submit(meeting.RetitleDocument{Item: item, Document: p.document, Title: to.title, Type: to.kind})
+			return d.meeting.Submit(meeting.RetitleDocument{
+				Item:     item,
+				Document: p.document,
+				Title:    to.title,
+				Type:     to.kind,
+			})
 		}
 	}
 	err := rename(p.proposed)()
 	if err == nil {
-		d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_rename", p.proposed.title), Undo: rename(p.current), Redo: rename(p.proposed)})
+		d.meeting.RecordUndoStep(meetingedit.UndoStep{
+			Description: i18n.T("desk.did_rename", p.proposed.title),
+			Undo:        rename(p.current),
+			Redo:        rename(p.proposed),
+		})
 	}
 	d.meeting.ShowCommandResult(err)
 }

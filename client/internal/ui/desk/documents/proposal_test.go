@@ -41,7 +41,12 @@ func TestProposedNameIsAcceptedWithOneClick(t *testing.T) {
 			t.Errorf("proposals = %v, want none for the titles that the secretary typed", got)
 		}
 		b.PressButton(i18n.T("desk.proposed_accept"))
-		b.AssertCalls(meeting.RetitleDocument{Item: "i2", Document: "b", Title: "Tờ trình 15/TTr-STC về dự toán ngân sách năm 2027", Type: "Tờ trình"})
+		b.AssertCalls(meeting.RetitleDocument{
+			Item:     "i2",
+			Document: "b",
+			Title:    "Tờ trình 15/TTr-STC về dự toán ngân sách năm 2027",
+			Type:     "Tờ trình",
+		})
 	})
 }
 
@@ -49,5 +54,13 @@ func TestProposalScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	fake := desktest.FakeFactoryForView(viewWithFileNameAsTitle)
 	suite.TakeScreenshot(t, "proposed-name", fake, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showProposal)
-	suite.TakeScreenshot(t, "proposed-name-phone-en-dark", fake, desktest.PhoneWindowSize, i18n.English, theme.Options{Mode: theme.Dark, Scale: 1}, showProposal)
+	suite.TakeScreenshot(
+		t,
+		"proposed-name-phone-en-dark",
+		fake,
+		desktest.PhoneWindowSize,
+		i18n.English,
+		theme.Options{Mode: theme.Dark, Scale: 1},
+		showProposal,
+	)
 }

@@ -32,8 +32,14 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 		d.rotatePages(f, item, doc, list, ways[max(way.SelectedIndex(), 0)])
 		return nil
 	}
-	f.Open(i18n.T("desk.turn"), i18n.T("desk.turn_do"), widget.NewText(doc.Title, widget.StyleHeading), way.Object(i18n.T("desk.turn_way")), pages.Field,
-		widget.NewText(i18n.T("desk.turn_help"), widget.StyleSecondary))
+	f.Open(
+		i18n.T("desk.turn"),
+		i18n.T("desk.turn_do"),
+		widget.NewText(doc.Title, widget.StyleHeading),
+		way.Object(i18n.T("desk.turn_way")),
+		pages.Field,
+		widget.NewText(i18n.T("desk.turn_help"), widget.StyleSecondary),
+	)
 }
 
 // rotatePages asks the server to rotate pages and records an undo step once the new version exists.
@@ -51,7 +57,11 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 		use := func(v meeting.Version) func() error {
 			return func() error { return d.meeting.Submit(desk.NewVersionCommand(item, doc.ID, v)) }
 		}
-		d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.LatestVersion()), Redo: use(now.LatestVersion())})
+		d.meeting.RecordUndoStep(meetingedit.UndoStep{
+			Description: i18n.T("desk.did_turn", doc.Title),
+			Undo:        use(before.LatestVersion()),
+			Redo:        use(now.LatestVersion()),
+		})
 		if !f.IsClosed {
 			f.Close()
 		}

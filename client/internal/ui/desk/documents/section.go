@@ -83,8 +83,13 @@ type Section struct {
 // New creates the section for a meeting.
 func New(m *meetingedit.Session, services Services, options Options) *Section {
 	d := &Section{host: m.Host, meeting: m, services: services, options: options, unreadable: map[string]bool{}}
-	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*widget.ProgressRow{}, fileSizesByUploadID: map[string]int64{},
-		totalProgressRow: widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title"))}
+	d.uploads = &uploadTracker{
+		host:                m.Host,
+		service:             services.MeetingAdmin,
+		rowsByID:            map[string]*widget.ProgressRow{},
+		fileSizesByUploadID: map[string]int64{},
+		totalProgressRow:    widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title")),
+	}
 	return d
 }
 
@@ -143,7 +148,10 @@ func (d *Section) attachPicked(i agenda.ItemRow, files []desk.File) {
 		d.unpackAndUploadFiles(files, nil, i.ID)
 	// Never propose another item for files that the user picked for a restricted one.
 	// The opening words are selected at first, and seldom have documents.
-	case len(files) > 0 && d.meeting.View.CanEdit && !i.Restricted && (i.Kind == meeting.ItemOther || len(files) > 1 && d.anyNamesAnotherItem(files, i.ID)):
+	case len(files) > 0 &&
+		d.meeting.View.CanEdit &&
+		!i.Restricted &&
+		(i.Kind == meeting.ItemOther || len(files) > 1 && d.anyNamesAnotherItem(files, i.ID)):
 		d.openFileAssignmentPage(files, i.ID, nil)
 	default:
 		d.attachFiles(i.ID, files)

@@ -38,7 +38,9 @@ func (d *Section) remindButton(r desk.ItemSubmissionsRow) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonTinted, func() {
 		err := d.meeting.Submit(meeting.RemindSubmitter{Item: r.Item})
 		if err == nil {
-			d.meeting.ShowReminded(i18n.T("approving.remind_done", r.SubmitterName), func() time.Time { return d.submissionsOf(r.Item).RemindedAt })
+			d.meeting.ShowReminded(i18n.T("approving.remind_done", r.SubmitterName), func() time.Time {
+				return d.submissionsOf(r.Item).RemindedAt
+			})
 		}
 		d.meeting.ShowCommandResult(err)
 	}).WithIcon(icons.Bell)}
@@ -75,25 +77,40 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 // submissionPanel shows a submission that awaits approval, with buttons to accept, preview or return it.
 func (d *Section) submissionPanel(item meeting.ItemID, submission desk.SubmissionRow) fyne.CanvasObject {
 	at := submission.At.Local()
-	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipWaiting)), widget.NewText(submission.FileName, widget.StyleStrong),
-		widget.NewText(i18n.JoinWithDots(submission.SubmitterName, datefmt.Time(at)+" "+datefmt.Date(at), i18n.T("desk.pages_size", i18n.FormatNumber(submission.Pages), i18n.FormatFileSize(submission.Bytes))), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{
+		widget.NewWrappingRow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipWaiting)),
+		widget.NewText(submission.FileName, widget.StyleStrong),
+		widget.NewText(
+			i18n.JoinWithDots(
+				submission.SubmitterName,
+				datefmt.Time(at)+" "+datefmt.Date(at),
+				i18n.T("desk.pages_size", i18n.FormatNumber(submission.Pages), i18n.FormatFileSize(submission.Bytes)),
+			),
+			widget.StyleSecondary,
+		),
+	}
 	if submission.ReplacedDocumentTitle != "" {
 		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacedDocumentTitle), widget.StyleSecondary))
 	}
 	if d.meeting.View.CanEdit {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T("approving.accept"), widget.ButtonTinted, func() { d.acceptSubmission(item, submission) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("approving.accept"), widget.ButtonTinted, func() { d.acceptSubmission(item, submission) }).
+				WithIcon(icons.Check),
 			widget.NewButton(i18n.T("approving.look"), widget.ButtonTinted, func() {
 				d.options.OnOpenFile(submission.FileName, session.DocumentRef{Meeting: d.meeting.ID, Item: item, Hash: submission.Hash})
 			}).WithIcon(icons.BookOpen),
-			widget.NewButton(i18n.T("approving.return"), widget.ButtonTinted, func() { d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2)))
+			widget.NewButton(i18n.T("approving.return"), widget.ButtonTinted, func() { d.openReturnSubmissionForm(item, submission.ID) }).
+				WithIcon(icons.Undo2)))
 	}
 	return widget.NewPanel(widget.Column(8, objects...)).WithColors(theme.CardBackground, theme.AccentColor)
 }
 
 func (d *Section) acceptSubmission(item meeting.ItemID, submission desk.SubmissionRow) {
-	kind := newFileToItemMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).guessDocumentKind(submission.FileName)
-	d.meeting.ShowCommandResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind))
+	kind := newFileToItemMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).
+		guessDocumentKind(submission.FileName)
+	d.meeting.ShowCommandResult(
+		d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind),
+	)
 }
 
 // openReturnSubmissionForm asks for a comment and returns the submission to its author.
@@ -124,11 +141,20 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	f := form.New(d.host, "papers", d.meeting.ID, string(i.ID))
 	until := f.AddInput(i18n.T("approving.due"), i18n.T("desk.date_hint"), due, true, 20)
 	f.ConfigureAsDateInput(until)
-	who := deskui.NewPersonDropDown(i18n.T("approving.who"), i18n.T("desk.nobody_chosen"), d.meeting.PresenterOrAudienceCandidates(false), from)
+	who := deskui.NewPersonDropDown(
+		i18n.T("approving.who"),
+		i18n.T("desk.nobody_chosen"),
+		d.meeting.PresenterOrAudienceCandidates(false),
+		from,
+	)
 	f.NonTextControlValues = func() any { return who.Selected() }
 	f.Save = func() error {
 		day, _ := form.ParseDate(until.Value(), d.host.Now())
-		err := d.meeting.Submit(meeting.RequestSubmission{Item: i.ID, From: who.Selected(), Due: day.AtMinuteOfDay(12 * 60).Format(time.DateOnly)})
+		err := d.meeting.Submit(meeting.RequestSubmission{
+			Item: i.ID,
+			From: who.Selected(),
+			Due:  day.AtMinuteOfDay(12 * 60).Format(time.DateOnly),
+		})
 		if err == nil {
 			f.Close()
 			d.meeting.ShowCommandResult(nil)

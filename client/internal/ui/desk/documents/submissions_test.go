@@ -32,9 +32,13 @@ func TestSubmissionActions(t *testing.T) {
 		b.OpenDropDown(i18n.T("approving.who"))
 		b.PickOption("Trần Anh Tuấn")
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls(meeting.RemindSubmitter{Item: "i4"}, "accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình",
+		b.AssertCalls(
+			meeting.RemindSubmitter{Item: "i4"},
+			"accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình",
 			meeting.ReturnSubmission{Item: "i2", Submission: "h1", Text: "Thiếu phụ lục 2"},
-			meeting.RequestSubmission{Item: "i2", From: "ha", Due: "2026-11-18"}, meeting.RequestSubmission{Item: "i5", From: "tuan", Due: "2026-11-18"})
+			meeting.RequestSubmission{Item: "i2", From: "ha", Due: "2026-11-18"},
+			meeting.RequestSubmission{Item: "i5", From: "tuan", Due: "2026-11-18"},
+		)
 	})
 }
 

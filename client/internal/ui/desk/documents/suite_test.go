@@ -20,7 +20,14 @@ type harness = desktest.Harness[*Section]
 var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Host) {
 	m := meetingedit.New(pane.NewHost(f, f, nil), "m", f, f.MeetingEditorView)
 	m.SelectedItemID = "i1"
-	d := New(m, Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library}, Options{FilePicker: filepicker.New(m.Host, desktest.DialogWithTwoFiles), OnSelectItem: func(id meeting.ItemID) { m.SelectedItemID = id; m.Host.Refresh() }})
+	d := New(
+		m,
+		Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library},
+		Options{FilePicker: filepicker.New(m.Host, desktest.DialogWithTwoFiles), OnSelectItem: func(id meeting.ItemID) {
+			m.SelectedItemID = id
+			m.Host.Refresh()
+		}},
+	)
 	base := pane.NewSpaceFillingComponent()
 	m.Host.Stack = pane.NewStack(base.Object())
 	m.Host.Refresh = func() {
@@ -31,7 +38,12 @@ var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Hos
 		base.RebuildIfChanged([]any{rows, d.ItemModel(i.ID), d.TotalProgressRow() != nil}, func() fyne.CanvasObject {
 			list := table.New(table.Column{Width: 200, Stretch: 1}, table.Column{Width: 200}, table.Column{Width: 100})
 			list.SetRows(rows)
-			return pane.FormLayout("", func() {}, d.TotalProgressRow(), slices.Concat(d.BuildItemNotices(i.ID), buttonsFor(d.AddMenu(i)), []fyne.CanvasObject{list})...)
+			return pane.FormLayout(
+				"",
+				func() {},
+				d.TotalProgressRow(),
+				slices.Concat(d.BuildItemNotices(i.ID), buttonsFor(d.AddMenu(i)), []fyne.CanvasObject{list})...,
+			)
 		})
 		m.Host.Stack.Refresh()
 	}

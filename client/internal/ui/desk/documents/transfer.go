@@ -37,8 +37,11 @@ func (d *Section) chooseOtherItem(from meeting.ItemID, doc agenda.DocumentRow) {
 		}
 		objects = append(objects, widget.NewCard(data, func() {
 			d.host.Back()
-			d.meeting.ShowCommandResult(d.meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_document_transfer", doc.Title, i.Number),
-				Undo: move(i.ID, from, before), Redo: move(from, i.ID, "")}))
+			d.meeting.ShowCommandResult(d.meeting.Do(meetingedit.UndoStep{
+				Description: i18n.T("desk.did_document_transfer", doc.Title, i.Number),
+				Undo:        move(i.ID, from, before),
+				Redo:        move(from, i.ID, ""),
+			}))
 		}))
 	}
 	d.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(i18n.T("desk.move_document"), d.host.Back, nil, objects...)})

@@ -21,9 +21,14 @@ func TestUndo(t *testing.T) {
 	}, []any{meeting.RetitleDocument{Item: "i2", Document: "b", Title: "Tờ trình 13", Type: "Tờ trình"}},
 		[]any{meeting.RetitleDocument{Item: "i2", Document: "b", Title: "Tờ trình 12/TTr-STC", Type: "Tờ trình"}},
 		[]any{meeting.RetitleDocument{Item: "i2", Document: "b", Title: "Tờ trình 13", Type: "Tờ trình"}})
-	assertUndoable(t, "documents", func(b harness) { b.UI.attachFiles("i2", desktest.FiveSampleFiles[:2]) },
-		[]any{"attach 1. Báo cáo KTXH tháng 11.pdf to i2", "attach Mục 3 - Tờ trình quy hoạch.pdf to i2"}, []any{"cancel up1", "cancel up2"},
-		[]any{"attach 1. Báo cáo KTXH tháng 11.pdf to i2", "attach Mục 3 - Tờ trình quy hoạch.pdf to i2"})
+	assertUndoable(
+		t,
+		"documents",
+		func(b harness) { b.UI.attachFiles("i2", desktest.FiveSampleFiles[:2]) },
+		[]any{"attach 1. Báo cáo KTXH tháng 11.pdf to i2", "attach Mục 3 - Tờ trình quy hoạch.pdf to i2"},
+		[]any{"cancel up1", "cancel up2"},
+		[]any{"attach 1. Báo cáo KTXH tháng 11.pdf to i2", "attach Mục 3 - Tờ trình quy hoạch.pdf to i2"},
+	)
 	assertUndoable(t, "remove document", func(b harness) {
 		i, doc, _ := b.UI.findDocument("i2", "b")
 		b.UI.removeDocument(i.ID, doc)
@@ -35,7 +40,9 @@ func TestUndo(t *testing.T) {
 	assertUndoable(t, "replace during the upload", func(b harness) {
 		i, doc, _ := b.UI.findDocument("i2", "b")
 		b.UI.replaceDocument(i.ID, doc, desktest.FiveSampleFiles[0])
-	}, []any{"replace b of i2 by 1. Báo cáo KTXH tháng 11.pdf"}, []any{"cancel up1"}, []any{"replace b of i2 by 1. Báo cáo KTXH tháng 11.pdf"})
+	}, []any{"replace b of i2 by 1. Báo cáo KTXH tháng 11.pdf"}, []any{"cancel up1"}, []any{
+		"replace b of i2 by 1. Báo cáo KTXH tháng 11.pdf",
+	})
 	assertUndoable(t, "replace", func(b harness) {
 		i, doc, _ := b.UI.findDocument("i2", "b")
 		b.UI.replaceDocument(i.ID, doc, desktest.FiveSampleFiles[0])

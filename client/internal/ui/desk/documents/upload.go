@@ -19,12 +19,22 @@ import (
 // replaceDocument uploads a file as a new version of a document. Undo makes the previous version current again. Undo
 // does not delete the uploaded version, because someone may already have seen it.
 func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f desk.File) {
-	d.meeting.RecordUndoStep(*d.startNewVersionUpload(item, doc.ID, i18n.T("desk.did_replace", doc.Title), func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) }))
+	d.meeting.RecordUndoStep(*d.startNewVersionUpload(
+		item,
+		doc.ID,
+		i18n.T("desk.did_replace", doc.Title),
+		func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) },
+	))
 	d.meeting.ShowCommandResult(nil)
 }
 
 // startNewVersionUpload uploads a new version of a document and returns the undo step.
-func (d *Section) startNewVersionUpload(item meeting.ItemID, id meeting.DocumentID, description string, send func() (uploadID string)) *meetingedit.UndoStep {
+func (d *Section) startNewVersionUpload(
+	item meeting.ItemID,
+	id meeting.DocumentID,
+	description string,
+	send func() (uploadID string),
+) *meetingedit.UndoStep {
 	svc := d.services.MeetingAdmin
 	before, known := svc.FindDocument(d.meeting.ID, item, id)
 	upload := send()
@@ -68,7 +78,9 @@ func (d *Section) uploadFiles(files []fileAssignment) {
 			continue
 		}
 		if doc := f.replacedDocument; doc != "" {
-			sent = append(sent, d.startNewVersionUpload(i.ID, doc, f.file.Name, func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file) }))
+			sent = append(sent, d.startNewVersionUpload(i.ID, doc, f.file.Name, func() string {
+				return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file)
+			}))
 			continue
 		}
 		sent = append(sent, d.startNewDocumentUpload(i.ID, f.file))
@@ -103,21 +115,25 @@ func (d *Section) startNewDocumentUpload(item meeting.ItemID, f desk.File) *meet
 	upload := svc.AttachFile(d.meeting.ID, item, f)
 	var whole meeting.Document
 	var uploaded bool
-	return &meetingedit.UndoStep{Notice: func() string { return d.uploads.notice(upload, f.Name) }, Undo: func() error {
-		id := meeting.DocumentID(upload) // a document has the ID of its upload
-		whole, uploaded = svc.FindDocument(d.meeting.ID, item, id)
-		svc.CancelUpload(upload)
-		if !uploaded {
+	return &meetingedit.UndoStep{
+		Notice: func() string { return d.uploads.notice(upload, f.Name) },
+		Undo: func() error {
+			id := meeting.DocumentID(upload) // a document has the ID of its upload
+			whole, uploaded = svc.FindDocument(d.meeting.ID, item, id)
+			svc.CancelUpload(upload)
+			if !uploaded {
+				return nil
+			}
+			return d.meeting.Submit(meeting.RemoveDocument{Item: item, Document: id})
+		},
+		Redo: func() error {
+			if uploaded {
+				return svc.RestoreDocument(d.meeting.ID, item, whole, "")
+			}
+			upload = svc.AttachFile(d.meeting.ID, item, f)
 			return nil
-		}
-		return d.meeting.Submit(meeting.RemoveDocument{Item: item, Document: id})
-	}, Redo: func() error {
-		if uploaded {
-			return svc.RestoreDocument(d.meeting.ID, item, whole, "")
-		}
-		upload = svc.AttachFile(d.meeting.ID, item, f)
-		return nil
-	}}
+		},
+	}
 }
 
 // undoOrRedoAllSteps undoes or redoes several steps. pickFunc selects either the undo or the redo function of a step.

@@ -42,7 +42,13 @@ type agendaView struct {
 }
 
 func newAgendaView(ed *Editor) *agendaView {
-	a := &agendaView{Editor: ed, toolbar: pane.NewComponent(), below: pane.NewComponent(), details: pane.NewComponent(), table: table.New(table.Column{})}
+	a := &agendaView{
+		Editor:  ed,
+		toolbar: pane.NewComponent(),
+		below:   pane.NewComponent(),
+		details: pane.NewComponent(),
+		table:   table.New(table.Column{}),
+	}
 	a.table.OnActivated = a.selectRow
 	a.table.OnDoubleClick = a.openRow
 	a.table.Menu = a.rowMenu
@@ -95,7 +101,10 @@ func (a *agendaView) Refresh() {
 	changed = a.refreshTable() || changed
 	changed = a.below.RebuildIfChanged([]any{len(v.Items) == 0, v.CanEdit, a.taskReview.model(), a.offersModel()}, a.buildBelow) || changed
 	if a.isWide {
-		changed = a.details.RebuildIfChanged(a.detailsModel(), func() fyne.CanvasObject { return widget.Column(theme.Gap, a.buildDetails()...) }) || changed
+		changed = a.details.RebuildIfChanged(a.detailsModel(), func() fyne.CanvasObject {
+			return widget.Column(theme.Gap, a.buildDetails()...)
+		}) ||
+			changed
 	}
 	if a.options.Votes != nil {
 		item, _ := a.Meeting.FindItem(a.Meeting.SelectedItemID)
@@ -231,10 +240,18 @@ func (ed *Editor) moveItem(id meeting.ItemID, target sortable.DropTarget) {
 	from := sortable.PositionOf(ed.agenda.list.Nodes(), string(id))
 	move := func(target sortable.DropTarget) func() error {
 		return func() error {
-			return ed.Meeting.Submit(meeting.MoveItem{ID: id, Parent: meeting.ItemID(target.ParentID), Before: meeting.ItemID(target.BeforeID)})
+			return ed.Meeting.Submit(meeting.MoveItem{
+				ID:     id,
+				Parent: meeting.ItemID(target.ParentID),
+				Before: meeting.ItemID(target.BeforeID),
+			})
 		}
 	}
-	ed.Meeting.ShowCommandResult(ed.Meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(target)}))
+	ed.Meeting.ShowCommandResult(ed.Meeting.Do(meetingedit.UndoStep{
+		Description: i18n.T("desk.did_move", i.Number),
+		Undo:        move(from),
+		Redo:        move(target),
+	}))
 }
 
 // removeItem removes an item and its sub-items from the draft.
@@ -251,15 +268,21 @@ func (ed *Editor) removeItem(i agenda.ItemRow) error {
 		}
 		passed = passed || x.ID == i.ID
 	}
-	return ed.Meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_remove", i.Number), Redo: func() error { return ed.Meeting.Submit(meeting.RemoveItem{ID: i.ID}) }, Undo: func() error {
-		if err := ed.Meeting.Submit(meeting.RestoreItem{ID: i.ID, Parent: i.Parent, Before: nextSibling}); err != nil {
-			return err
-		}
-		for _, id := range children {
-			if err := ed.Meeting.Submit(meeting.RestoreItem{ID: id, Parent: i.ID}); err != nil {
-				return err
-			}
-		}
-		return nil
-	}})
+	return ed.Meeting.Do(
+		meetingedit.UndoStep{
+			Description: i18n.T("desk.did_remove", i.Number),
+			Redo:        func() error { return ed.Meeting.Submit(meeting.RemoveItem{ID: i.ID}) },
+			Undo: func() error {
+				if err := ed.Meeting.Submit(meeting.RestoreItem{ID: i.ID, Parent: i.Parent, Before: nextSibling}); err != nil {
+					return err
+				}
+				for _, id := range children {
+					if err := ed.Meeting.Submit(meeting.RestoreItem{ID: id, Parent: i.ID}); err != nil {
+						return err
+					}
+				}
+				return nil
+			},
+		},
+	)
 }

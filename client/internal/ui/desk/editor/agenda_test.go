@@ -162,8 +162,19 @@ func TestEditItemAndItsAudience(t *testing.T) {
 		b.PressMenuItem("desk.row_actions", i18n.T("common.edit"))
 		b.TapIconButton(i18n.T("desk.restrict"))
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls(meeting.ChangeItem{ID: "i2", Type: meeting.ItemDecide, Minutes: 30, Details: meeting.ItemDetails{Title: "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", Unit: "Sở Tài chính", Reporter: "ha"}},
-			meeting.SetAudience{ID: "i2", Restricted: true})
+		b.AssertCalls(
+			meeting.ChangeItem{
+				ID:      "i2",
+				Type:    meeting.ItemDecide,
+				Minutes: 30,
+				Details: meeting.ItemDetails{
+					Title:    "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
+					Unit:     "Sở Tài chính",
+					Reporter: "ha",
+				},
+			},
+			meeting.SetAudience{ID: "i2", Restricted: true},
+		)
 	})
 }
 

@@ -61,15 +61,25 @@ func (a *agendaView) itemCells(i agenda.ItemRow) []table.Cell {
 	case i.Restricted && note.Text == "":
 		note = table.ChipCell(i18n.T("desk.restricted_short"), widget.ChipNeutral)
 	}
-	return []table.Cell{{Text: i.Number, Bold: i.Parent == ""}, title, {Text: i.ReporterName}, {Text: minutesText(desk.ItemFormOf(i).PlannedMinutes)}, note}
+	return []table.Cell{
+		{Text: i.Number, Bold: i.Parent == ""},
+		title,
+		{Text: i.ReporterName},
+		{Text: minutesText(desk.ItemFormOf(i).PlannedMinutes)},
+		note,
+	}
 }
 
 // fillTable shows rows, and adds the editors to those of items. A narrow window edits in the panel instead.
 func (a *agendaView) fillTable(rows []table.Row) {
 	v := a.Meeting.View
-	a.table.SetColumns(table.Column{Title: i18n.T("desk.column_number"), Width: 52}, table.Column{Title: i18n.T("desk.column_items"), Width: 150, Stretch: 1},
-		table.Column{Title: i18n.T("desk.item_presenter"), Width: 220, Wraps: true}, table.Column{Title: i18n.T("desk.column_minutes"), Width: 62, WideOnly: true},
-		table.Column{Width: 156})
+	a.table.SetColumns(
+		table.Column{Title: i18n.T("desk.column_number"), Width: 52},
+		table.Column{Title: i18n.T("desk.column_items"), Width: 150, Stretch: 1},
+		table.Column{Title: i18n.T("desk.item_presenter"), Width: 220, Wraps: true},
+		table.Column{Title: i18n.T("desk.column_minutes"), Width: 62, WideOnly: true},
+		table.Column{Width: 156},
+	)
 	a.table.OnDelete = nil
 	if v.CanEdit {
 		a.table.OnDelete = a.confirmRemoveRow
@@ -101,7 +111,9 @@ func (ed *Editor) makeEditable(row *table.Row, presenters presenterChoices) {
 		}
 	}
 	if row.Highlighted {
-		row.Cells[titleColumn].OnEdit = edit(func(f *desk.ItemForm, typed string) string { return cleanInto(&f.Title, typed, 1, meeting.MaxTitle) })
+		row.Cells[titleColumn].OnEdit = edit(func(f *desk.ItemForm, typed string) string {
+			return cleanInto(&f.Title, typed, 1, meeting.MaxTitle)
+		})
 	}
 	row.Cells[presenterColumn] = presenters.cell(row.Cells[presenterColumn].Text, func(who meeting.PersonID) { ed.setPresenter(id, who) })
 	row.Cells[minutesColumn].OnEdit = edit(func(f *desk.ItemForm, typed string) string { return parseMinutes(&f.PlannedMinutes, typed) })
@@ -146,7 +158,12 @@ func newPresenterChoices(people []device.PersonRow) presenterChoices {
 }
 
 func (c presenterChoices) cell(name string, onChosen func(meeting.PersonID)) table.Cell {
-	return table.Cell{Text: name, Options: c.labels, OptionDetails: c.details, OnChoose: func(i int) { onChosen(c.people[i].ID) }}
+	return table.Cell{
+		Text:          name,
+		Options:       c.labels,
+		OptionDetails: c.details,
+		OnChoose:      func(i int) { onChosen(c.people[i].ID) },
+	}
 }
 
 // changeItem applies change to an item's current values, saves what differs, records an undo step and shows the result.
@@ -173,8 +190,13 @@ func (ed *Editor) confirmRemoveRow(ids []string) {
 	case document != "":
 		ed.documents.ConfirmRemove(itemID, document)
 	case ids[0] == string(itemID) && i.CanReadDocuments && ed.Meeting.View.Phase == meeting.Draft:
-		ed.host.Confirm(widget.Confirmation{Title: i18n.T("desk.delete_item_ask", i.Number), HelpText: meetingedit.ItemTitle(i),
-			YesLabel: i18n.T("desk.delete_item"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		ed.host.Confirm(widget.Confirmation{
+			Title:       i18n.T("desk.delete_item_ask", i.Number),
+			HelpText:    meetingedit.ItemTitle(i),
+			YesLabel:    i18n.T("desk.delete_item"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		},
 			func() { ed.Meeting.ShowCommandResult(ed.removeItem(i)) })
 	}
 }

@@ -35,8 +35,12 @@ func TestEditAgendaInPlace(t *testing.T) {
 		b.PickOption("Lê Thu Hà")
 		b.UI.Undo()
 		changed := func(reporter meeting.PersonID, minutes int) meeting.ChangeItem {
-			return meeting.ChangeItem{ID: "i4", Type: meeting.ItemDiscuss, Minutes: minutes,
-				Details: meeting.ItemDetails{Title: "Đề án 06", Unit: "Sở Khoa học và Công nghệ", Reporter: reporter}}
+			return meeting.ChangeItem{
+				ID:      "i4",
+				Type:    meeting.ItemDiscuss,
+				Minutes: minutes,
+				Details: meeting.ItemDetails{Title: "Đề án 06", Unit: "Sở Khoa học và Công nghệ", Reporter: reporter},
+			}
 		}
 		b.AssertCalls(changed("", 25), changed("", 45), changed("ha", 45), changed("", 45))
 	})
@@ -119,8 +123,14 @@ func TestPasteAgenda(t *testing.T) {
 		test.Type(b.Canvas.Focused(), " 2027") // not confirmed with Enter
 		b.PressButton(i18n.N("desk.add_items", 3))
 		b.UI.Undo()
-		b.AssertCalls("add Báo cáo thu ngân sách||ha|report|20|false|[]", "add Thu từ đất|Sở Tài chính|ha|discuss|10|false|[] in new", "add Kế hoạch Tết 2027||tuan|discuss|30|false|[]",
-			meeting.RemoveItem{ID: "new"}, meeting.RemoveItem{ID: "new"}, meeting.RemoveItem{ID: "new"})
+		b.AssertCalls(
+			"add Báo cáo thu ngân sách||ha|report|20|false|[]",
+			"add Thu từ đất|Sở Tài chính|ha|discuss|10|false|[] in new",
+			"add Kế hoạch Tết 2027||tuan|discuss|30|false|[]",
+			meeting.RemoveItem{ID: "new"},
+			meeting.RemoveItem{ID: "new"},
+			meeting.RemoveItem{ID: "new"},
+		)
 	})
 }
 

@@ -58,17 +58,28 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 				if now.Restricted != i.Restricted {
 					return device.NewError(meeting.ChangedSinceRead)
 				}
-				return ed.Meeting.Submit(meeting.SetAudience{ID: id, Restricted: now.Restricted, Audience: who, Wider: now.AudienceWiderThanParent})
+				return ed.Meeting.Submit(meeting.SetAudience{
+					ID:         id,
+					Restricted: now.Restricted,
+					Audience:   who,
+					Wider:      now.AudienceWiderThanParent,
+				})
 			}
 		}
 		err := set(p.SelectedIDs())()
 		if err == nil {
-			ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_audience", i.Number), Undo: set(i.Audience), Redo: set(p.SelectedIDs())})
+			ed.Meeting.RecordUndoStep(meetingedit.UndoStep{
+				Description: i18n.T("desk.did_audience", i.Number),
+				Undo:        set(i.Audience),
+				Redo:        set(p.SelectedIDs()),
+			})
 			h.Back()
 			ed.Meeting.ShowCommandResult(nil)
 			return
 		}
-		failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
+		failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
+			return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
+		})
 		page.Object.Refresh()
 	})
 	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)

@@ -26,7 +26,10 @@ func TestBuiltInFileBrowser(t *testing.T) {
 		b.PressButton(i18n.N("desk.files_send", 2))
 		b.AssertCalls() // the first name points to another item, so the user reviews the assignment
 		b.PressButton(i18n.N("desk.files_send", 2))
-		b.AssertCalls("attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i1", "attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4")
+		b.AssertCalls(
+			"attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i1",
+			"attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4",
+		)
 		// The file chooser reopens in the folder that was used last. If a folder cannot be read, the chooser shows an
 		// error, and the user can still go to other folders.
 		addDocuments(b, "desk.add_documents")

@@ -32,7 +32,10 @@ func (ed *Editor) NextStep() pane.Step {
 	case lacks("desk.lacking_chair"):
 		return pane.Step{Label: i18n.T("desk.step_people"), Missing: i18n.T("desk.lacking_chair"), Run: ed.choosePeople}
 	case lacks("desk.lacking_items"):
-		return pane.Step{Label: i18n.T("desk.step_agenda"), Missing: i18n.T("desk.lacking_items"), Run: func() { ed.show(ed.agendaTab); ed.openPastePage() }}
+		return pane.Step{Label: i18n.T("desk.step_agenda"), Missing: i18n.T("desk.lacking_items"), Run: func() {
+			ed.show(ed.agendaTab)
+			ed.openPastePage()
+		}}
 	case v.IsUnitDraft && v.CanEdit:
 		return ed.participants.HandoverStep()
 	}
@@ -40,8 +43,11 @@ func (ed *Editor) NextStep() pane.Step {
 	for _, r := range v.Submissions {
 		isShown := ed.shownTab == ed.agendaTab && ed.Meeting.SelectedItemID == r.Item
 		if len(r.AwaitingReview) > 0 && v.CanEdit && !isShown && !isSending {
-			return pane.Step{Label: i18n.T("chair.read"), Missing: i18n.Join(": ", i18n.T("approving.waits"), r.AwaitingReview[0].FileName),
-				Run: func() { ed.showItem(r.Item) }}
+			return pane.Step{
+				Label:   i18n.T("chair.read"),
+				Missing: i18n.Join(": ", i18n.T("approving.waits"), r.AwaitingReview[0].FileName),
+				Run:     func() { ed.showItem(r.Item) },
+			}
 		}
 	}
 	step := ed.invitations.NextStep()
@@ -119,23 +125,34 @@ func (ed *Editor) nextItemAfterSelection(items []meeting.ItemID) meeting.ItemID 
 func (ed *Editor) checks() display.Section {
 	v := ed.Meeting.View
 	isDraft := v.Phase == meeting.Draft && v.CanEdit
-	return display.Section{Model: []any{isDraft, v.PublishProblems, v.DocumentDeadline, v.DocumentDeadlinePassed, ed.readiness.counts}, Draw: func() []fyne.CanvasObject {
-		if !isDraft {
-			return ed.readiness.build()
-		}
-		list := widget.Column(0)
-		for _, c := range v.PublishProblems {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: publishProblemText(c), IsWaiting: c.BlocksPublishing}
-			if c.BlocksPublishing {
-				data.Subtitle = i18n.T("desk.check_blocks")
+	return display.Section{
+		Model: []any{isDraft, v.PublishProblems, v.DocumentDeadline, v.DocumentDeadlinePassed, ed.readiness.counts},
+		Draw: func() []fyne.CanvasObject {
+			if !isDraft {
+				return ed.readiness.build()
 			}
-			list.Add(widget.NewCard(data, func() { ed.fixPublishProblem(c) }))
-		}
-		if len(v.PublishProblems) == 0 {
-			list.Add(widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("desk.complete")}, nil))
-		}
-		return []fyne.CanvasObject{widget.NewText(i18n.T("desk.checks"), widget.StyleStrong), list, widget.NewText(documentDeadlineText(v), widget.StyleSecondary)}
-	}}
+			list := widget.Column(0)
+			for _, c := range v.PublishProblems {
+				data := widget.CardData{
+					Badge:     widget.Badge{Icon: icons.TriangleAlert},
+					Title:     publishProblemText(c),
+					IsWaiting: c.BlocksPublishing,
+				}
+				if c.BlocksPublishing {
+					data.Subtitle = i18n.T("desk.check_blocks")
+				}
+				list.Add(widget.NewCard(data, func() { ed.fixPublishProblem(c) }))
+			}
+			if len(v.PublishProblems) == 0 {
+				list.Add(widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("desk.complete")}, nil))
+			}
+			return []fyne.CanvasObject{
+				widget.NewText(i18n.T("desk.checks"), widget.StyleStrong),
+				list,
+				widget.NewText(documentDeadlineText(v), widget.StyleSecondary),
+			}
+		},
+	}
 }
 
 // documentDeadlineText gives the deadline for documents, or "". It adds a warning if the holidays of the deadline's year are

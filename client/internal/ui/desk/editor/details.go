@@ -67,7 +67,12 @@ func (a *agendaView) detailsHeading(title, rowID string) fyne.CanvasObject {
 }
 
 func (ed *Editor) presenterField(i agenda.ItemRow) *input.DropDown {
-	who := deskui.NewPersonDropDown(i18n.T("desk.item_presenter"), i18n.T("desk.no_reporter"), ed.Meeting.PresenterOrAudienceCandidates(false), i.ReporterID)
+	who := deskui.NewPersonDropDown(
+		i18n.T("desk.item_presenter"),
+		i18n.T("desk.no_reporter"),
+		ed.Meeting.PresenterOrAudienceCandidates(false),
+		i.ReporterID,
+	)
 	who.OnChanged = func() { ed.setPresenter(i.ID, who.Selected()) }
 	return who.Field
 }
@@ -86,7 +91,12 @@ func (ed *Editor) unitField(i agenda.ItemRow) *input.DropDown {
 
 // audienceField shows who receives an item. Lifting a restriction takes the form, so that one click cannot reveal an item.
 func (ed *Editor) audienceField(i agenda.ItemRow) *input.DropDown {
-	field := input.NewDropDown(i18n.T("desk.people"), input.MenuLabels(ed.audienceText(i), i18n.T("desk.audience_choose"), i18n.T("desk.audience_change")), 0, nil)
+	field := input.NewDropDown(
+		i18n.T("desk.people"),
+		input.MenuLabels(ed.audienceText(i), i18n.T("desk.audience_choose"), i18n.T("desk.audience_change")),
+		0,
+		nil,
+	)
 	field.OnSelected = func(n int) {
 		field.SetSelected(0)
 		if n == 1 {
@@ -121,6 +131,8 @@ func (a *agendaView) rowMenu(ids []string) (out []widget.MenuItem) {
 	move(icons.ArrowDown, "desk.down", sortable.Down)
 	move(icons.ListIndent, "desk.inwards", sortable.Indent)
 	move(icons.ListOutdent, "desk.outwards", sortable.Outdent)
-	add(i.CanReadDocuments && a.Meeting.View.Phase == meeting.Draft, icons.Trash2, "common.delete", func() { a.confirmRemoveRow([]string{string(itemID)}) })
+	add(i.CanReadDocuments && a.Meeting.View.Phase == meeting.Draft, icons.Trash2, "common.delete", func() {
+		a.confirmRemoveRow([]string{string(itemID)})
+	})
 	return out
 }

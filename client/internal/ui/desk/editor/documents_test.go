@@ -109,7 +109,11 @@ func TestUploadProgressReusesRow(t *testing.T) {
 }
 
 func TestDropFiles(t *testing.T) {
-	uris := []fyne.URI{storage.NewFileURI("/tmp/3. Bao cao.pdf"), storage.NewFileURI("/tmp/Bảng.dwg"), storage.NewFileURI("/tmp/Tờ trình.PDF")}
+	uris := []fyne.URI{
+		storage.NewFileURI("/tmp/3. Bao cao.pdf"),
+		storage.NewFileURI("/tmp/Bảng.dwg"),
+		storage.NewFileURI("/tmp/Tờ trình.PDF"),
+	}
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Đề án chuyển đổi số")
 		b.UI.DropFiles(uris[1:])
@@ -159,7 +163,10 @@ func TestAddDocumentsToClosedMeeting(t *testing.T) {
 		offers := func(rowID, key string) bool {
 			return slices.ContainsFunc(b.UI.agenda.rowMenu([]string{rowID}), func(i widget.MenuItem) bool { return i.Label == i18n.T(key) })
 		}
-		if !offers("i1", "desk.add_documents") || offers("i1", "common.edit") || offers("i1/a", "common.remove") || offers("i1/scan", "desk.replace") {
+		if !offers("i1", "desk.add_documents") ||
+			offers("i1", "common.edit") ||
+			offers("i1/a", "common.remove") ||
+			offers("i1/scan", "desk.replace") {
 			t.Error("a closed meeting offers the wrong actions")
 		}
 		b.PressRowMenuItem(scan.Title, i18n.T("common.remove"))
@@ -176,8 +183,16 @@ func TestAddedNoticeWaitsForUploads(t *testing.T) {
 		b.Fake.View.Uploads = []desk.Upload{{ID: "up2", Item: "i2", Stage: desk.UploadSending}}
 		b.Host.Refresh()
 		desktest.AdvanceTime(3 * pane.NoticeDuration) // a slow upload
-		for stage, want := range map[desk.UploadStage]bool{desk.UploadWaiting: false, desk.UploadSending: false, desk.UploadFailed: false, desk.UploadDone: true} {
-			b.Fake.View.Uploads = []desk.Upload{{ID: "up1", Item: "i2", Stage: desk.UploadDone}, {ID: "up2", Item: "i2", Stage: stage, ErrorCode: "network"}}
+		for stage, want := range map[desk.UploadStage]bool{
+			desk.UploadWaiting: false,
+			desk.UploadSending: false,
+			desk.UploadFailed:  false,
+			desk.UploadDone:    true,
+		} {
+			b.Fake.View.Uploads = []desk.Upload{
+				{ID: "up1", Item: "i2", Stage: desk.UploadDone},
+				{ID: "up2", Item: "i2", Stage: stage, ErrorCode: "network"},
+			}
 			b.Host.Refresh()
 			if got := b.ShowsText(i18n.N("desk.did_documents", 2)); got != want {
 				t.Errorf("stage %v: the notice is shown: %t", stage, got)

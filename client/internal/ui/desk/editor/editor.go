@@ -71,13 +71,27 @@ type Editor struct {
 // New creates the editor of the meeting with the given ID. Call Refresh before showing a tab.
 func New(host *pane.Host, id string, services Services, options Options) *Editor {
 	m := meetingedit.New(host, id, services.Commands, services.MeetingAdmin.MeetingEditorView)
-	ed := &Editor{Meeting: m, host: host, services: services, options: options, detailsForms: options.MeetingForms.NewDetailsForms(m),
-		participants: participants.New(m, services.Participants)}
-	ed.documents = documents.New(m, services.Documents, documents.Options{FilePicker: options.FilePicker, OnSelectItem: ed.showItem,
-		OnOpenDocument: options.OnOpenDocument, OnOpenFile: options.OnOpenFile, OnOpenLog: options.OnOpenLog,
-		MayReadLog: func() bool { return services.Agenda.Meetings().Me.Has(roster.Auditor) }})
-	ed.invitations = invitations.New(m, services.Invitations, invitations.Options{Participants: ed.participants,
-		Checks: ed.checks, OnOpenOfficial: options.OnOpenOfficial})
+	ed := &Editor{
+		Meeting:      m,
+		host:         host,
+		services:     services,
+		options:      options,
+		detailsForms: options.MeetingForms.NewDetailsForms(m),
+		participants: participants.New(m, services.Participants),
+	}
+	ed.documents = documents.New(m, services.Documents, documents.Options{
+		FilePicker:     options.FilePicker,
+		OnSelectItem:   ed.showItem,
+		OnOpenDocument: options.OnOpenDocument,
+		OnOpenFile:     options.OnOpenFile,
+		OnOpenLog:      options.OnOpenLog,
+		MayReadLog:     func() bool { return services.Agenda.Meetings().Me.Has(roster.Auditor) },
+	})
+	ed.invitations = invitations.New(m, services.Invitations, invitations.Options{
+		Participants:   ed.participants,
+		Checks:         ed.checks,
+		OnOpenOfficial: options.OnOpenOfficial,
+	})
 	ed.readiness.editor = ed
 	ed.participants.OnImportPeople = options.OnImportPeople
 	ed.agenda = newAgendaView(ed)
@@ -131,13 +145,16 @@ func (t *tab) Refresh() {
 	}
 	t.body.Refresh()
 	progress := ed.documents.TotalProgressRow()
-	if t.notices.RebuildIfChanged([]any{ed.Meeting.NoticesModel(), progress != nil, ed.detailsForms.NoticesModel()}, func() fyne.CanvasObject {
-		notices := append(ed.detailsForms.Notices(), ed.Meeting.Notices()...)
-		if progress != nil {
-			notices = append(notices, widget.NewTightPanel(progress))
-		}
-		return pane.BannerStack(notices)
-	}) {
+	if t.notices.RebuildIfChanged(
+		[]any{ed.Meeting.NoticesModel(), progress != nil, ed.detailsForms.NoticesModel()},
+		func() fyne.CanvasObject {
+			notices := append(ed.detailsForms.Notices(), ed.Meeting.Notices()...)
+			if progress != nil {
+				notices = append(notices, widget.NewTightPanel(progress))
+			}
+			return pane.BannerStack(notices)
+		},
+	) {
 		t.content.Refresh()
 	}
 }
@@ -172,8 +189,16 @@ func (ed *Editor) Menu() (out []widget.MenuItem) {
 // copyMeeting opens the form that copies the open meeting.
 func (ed *Editor) copyMeeting() {
 	f := ed.Meeting.View.Form
-	ed.options.MeetingForms.OpenCopyMeetingForm(agenda.MeetingRow{ID: ed.Meeting.ID, Title: f.Title, Kind: f.Kind, Place: f.Place,
-		Starts: f.Starts, Ends: f.Ends, Body: f.Body, HostUnit: f.HostUnit}, true)
+	ed.options.MeetingForms.OpenCopyMeetingForm(agenda.MeetingRow{
+		ID:       ed.Meeting.ID,
+		Title:    f.Title,
+		Kind:     f.Kind,
+		Place:    f.Place,
+		Starts:   f.Starts,
+		Ends:     f.Ends,
+		Body:     f.Body,
+		HostUnit: f.HostUnit,
+	}, true)
 }
 
 // DropFiles handles files dropped on the window while the agenda is shown; see documents.Section.HandleDroppedFiles.

@@ -23,10 +23,24 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-var itemKinds = []meeting.ItemKind{meeting.ItemReport, meeting.ItemDiscuss, meeting.ItemDecide, meeting.ItemVote, meeting.ItemQuestions, meeting.ItemOther}
+var itemKinds = []meeting.ItemKind{
+	meeting.ItemReport,
+	meeting.ItemDiscuss,
+	meeting.ItemDecide,
+	meeting.ItemVote,
+	meeting.ItemQuestions,
+	meeting.ItemOther,
+}
 
 func itemKindLabels() []string {
-	return []string{i18n.T("desk.kind_report"), i18n.T("desk.kind_discuss"), i18n.T("desk.kind_decide"), i18n.T("desk.kind_vote"), i18n.T("question.title"), i18n.T("desk.kind_other")}
+	return []string{
+		i18n.T("desk.kind_report"),
+		i18n.T("desk.kind_discuss"),
+		i18n.T("desk.kind_decide"),
+		i18n.T("desk.kind_vote"),
+		i18n.T("question.title"),
+		i18n.T("desk.kind_other"),
+	}
 }
 
 // itemFields holds the fields of the agenda item form.
@@ -51,10 +65,13 @@ type itemFields struct {
 func newItemFields(ed *Editor, itemID meeting.ItemID, values desk.ItemForm) *itemFields {
 	f := form.New(ed.host, "item", ed.Meeting.ID, string(itemID), string(values.Parent))
 	minutes := minutesText(values.PlannedMinutes)
-	x := &itemFields{editor: ed, form: f, audience: slices.Clone(values.Audience),
-		title:   f.AddInput(i18n.T("desk.item_title"), i18n.T("desk.item_title_hint"), values.Title, true, meeting.MaxTitle),
-		unit:    f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), values.Unit, false, roster.MaxUnit),
-		minutes: f.AddInput(i18n.T("desk.item_minutes"), i18n.T("desk.item_minutes_hint"), minutes, false, 10),
+	x := &itemFields{
+		editor:   ed,
+		form:     f,
+		audience: slices.Clone(values.Audience),
+		title:    f.AddInput(i18n.T("desk.item_title"), i18n.T("desk.item_title_hint"), values.Title, true, meeting.MaxTitle),
+		unit:     f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), values.Unit, false, roster.MaxUnit),
+		minutes:  f.AddInput(i18n.T("desk.item_minutes"), i18n.T("desk.item_minutes_hint"), minutes, false, 10),
 	}
 	x.editTracker.BaseValue = values
 	if p, ok := ed.Meeting.FindItem(values.Parent); ok && p.Restricted {
@@ -62,21 +79,41 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values desk.ItemForm) *ite
 	}
 	x.minutes.Validate = validateMinutes
 	deskui.ChooseUnitFromTree(f, x.unit, ed.services.RoomAdmin.People().Org, values.Unit)
-	x.kind = input.NewDropDown(i18n.T("desk.item_kind"), input.MenuLabels(itemKindLabels()...), max(slices.Index(itemKinds, values.Kind), 0), func(int) { f.ScheduleAutosave() })
+	x.kind = input.NewDropDown(
+		i18n.T("desk.item_kind"),
+		input.MenuLabels(itemKindLabels()...),
+		max(slices.Index(itemKinds, values.Kind), 0),
+		func(int) { f.ScheduleAutosave() },
+	)
 	restricted := []int{}
 	if values.Restricted {
 		restricted = append(restricted, 0)
 	}
 	x.restrictedOption = form.NewOptionGroup(true, []string{i18n.T("desk.restrict")}, restricted...)
-	x.widerThanParentOption = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[values.AudienceWiderThanParent])
+	x.widerThanParentOption = form.NewOptionGroup(
+		true,
+		[]string{i18n.T("desk.wider")},
+		map[bool]int{true: 0, false: -1}[values.AudienceWiderThanParent],
+	)
 	x.restrictedOption.OnChange = x.onSelectionChanged
 	x.widerThanParentOption.OnChange = x.onSelectionChanged
-	x.presenter = deskui.NewPersonDropDown(i18n.T("desk.item_presenter"), i18n.T("desk.no_reporter"), ed.Meeting.PresenterOrAudienceCandidates(false), values.Reporter)
+	x.presenter = deskui.NewPersonDropDown(
+		i18n.T("desk.item_presenter"),
+		i18n.T("desk.no_reporter"),
+		ed.Meeting.PresenterOrAudienceCandidates(false),
+		values.Reporter,
+	)
 	x.presenter.OnChanged = f.ScheduleAutosave
 	x.audienceCard = widget.NewCard(widget.CardData{}, x.pickAudience)
 	x.updateAudienceCard()
 	f.NonTextControlValues = func() any {
-		return []any{x.kind.Selected(), x.restrictedOption.SelectedIndex(), x.widerThanParentOption.SelectedIndex(), x.presenter.Selected(), slices.Clone(x.audience)}
+		return []any{
+			x.kind.Selected(),
+			x.restrictedOption.SelectedIndex(),
+			x.widerThanParentOption.SelectedIndex(),
+			x.presenter.Selected(),
+			slices.Clone(x.audience),
+		}
 	}
 	return x
 }
@@ -109,7 +146,12 @@ func (x *itemFields) updateAudienceCard() {
 		who = i18n.T("desk.invited")
 		help = i18n.N("desk.invited_count", len(x.audience))
 	}
-	x.audienceCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: who, Subtitle: help, ShowChevron: true})
+	x.audienceCard.Set(widget.CardData{
+		Badge:       widget.Badge{Icon: icons.Users},
+		Title:       who,
+		Subtitle:    help,
+		ShowChevron: true,
+	})
 }
 
 func (x *itemFields) objects() []fyne.CanvasObject {
@@ -118,14 +160,27 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 	if x.restrictedParentItem != nil {
 		who = append(who, x.widerThanParentOption.Object(i18n.T("desk.below_restricted", x.restrictedParentItem.Number)))
 	}
-	return []fyne.CanvasObject{x.title.Field, pane.EqualColumnsOrStack(theme.Gap, 220, x.unit.Object(), widget.Column(0, x.presenter.Field)),
-		pane.EqualColumnsOrStack(theme.Gap, 220, widget.Column(0, x.minutes.Field), widget.Column(0, x.kind)), widget.Column(8, who...)}
+	return []fyne.CanvasObject{
+		x.title.Field,
+		pane.EqualColumnsOrStack(theme.Gap, 220, x.unit.Object(), widget.Column(0, x.presenter.Field)),
+		pane.EqualColumnsOrStack(theme.Gap, 220, widget.Column(0, x.minutes.Field), widget.Column(0, x.kind)),
+		widget.Column(8, who...),
+	}
 }
 
 func (x *itemFields) readFormValues() desk.ItemForm {
 	minutes, _ := strconv.Atoi(x.minutes.Value())
-	return desk.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter.Selected(), Kind: itemKinds[max(x.kind.Selected(), 0)], PlannedMinutes: minutes,
-		Restricted: x.restrictedOption.SelectedIndex() >= 0, Audience: x.audience, AudienceWiderThanParent: x.widerThanParentOption.SelectedIndex() >= 0, Parent: x.editTracker.BaseValue.Parent}
+	return desk.ItemForm{
+		Title:                   x.title.Value(),
+		Unit:                    x.unit.Value(),
+		Reporter:                x.presenter.Selected(),
+		Kind:                    itemKinds[max(x.kind.Selected(), 0)],
+		PlannedMinutes:          minutes,
+		Restricted:              x.restrictedOption.SelectedIndex() >= 0,
+		Audience:                x.audience,
+		AudienceWiderThanParent: x.widerThanParentOption.SelectedIndex() >= 0,
+		Parent:                  x.editTracker.BaseValue.Parent,
+	}
 }
 
 // save saves the valid changes.
@@ -188,8 +243,14 @@ func (ed *Editor) openNewItem() {
 // addSubItem opens the form for a new sub-item. The list of people who may see the sub-item is prefilled from the
 // parent item.
 func (ed *Editor) addSubItem(parent agenda.ItemRow) {
-	ed.openNewItemForm(desk.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
-		Audience: parent.Audience}, i18n.T("desk.add_sub_item_to", parent.Number))
+	ed.openNewItemForm(desk.ItemForm{
+		Kind:       parent.Kind,
+		Parent:     parent.ID,
+		Unit:       parent.Unit,
+		Reporter:   parent.ReporterID,
+		Restricted: parent.Restricted,
+		Audience:   parent.Audience,
+	}, i18n.T("desk.add_sub_item_to", parent.Number))
 }
 
 func (ed *Editor) openNewItemForm(f desk.ItemForm, title string) {
@@ -232,10 +293,21 @@ func (ed *Editor) editItem(i agenda.ItemRow) {
 
 // newItemTracker returns the tracker that saves changes to an item and records their undo step.
 func (ed *Editor) newItemTracker(i agenda.ItemRow) meetingedit.FormEditTracker[desk.ItemForm] {
-	return meetingedit.FormEditTracker[desk.ItemForm]{Session: ed.Meeting, BaseValue: desk.ItemFormOf(i), Merge: mergeItem, Equal: sameItem,
-		Current:  func() (desk.ItemForm, bool) { now, ok := ed.Meeting.FindItem(i.ID); return desk.ItemFormOf(now), ok },
-		Set:      func(now, want desk.ItemForm) error { return ed.setItem(i.ID, now, want) },
-		Describe: func() string { now, _ := ed.Meeting.FindItem(i.ID); return i18n.T("desk.did_item", now.Number) }}
+	return meetingedit.FormEditTracker[desk.ItemForm]{
+		Session:   ed.Meeting,
+		BaseValue: desk.ItemFormOf(i),
+		Merge:     mergeItem,
+		Equal:     sameItem,
+		Current: func() (desk.ItemForm, bool) {
+			now, ok := ed.Meeting.FindItem(i.ID)
+			return desk.ItemFormOf(now), ok
+		},
+		Set: func(now, want desk.ItemForm) error { return ed.setItem(i.ID, now, want) },
+		Describe: func() string {
+			now, _ := ed.Meeting.FindItem(i.ID)
+			return i18n.T("desk.did_item", now.Number)
+		},
+	}
 }
 
 func sameItem(a, b desk.ItemForm) bool {
@@ -289,7 +361,12 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want desk.ItemForm) error 
 		if same {
 			return nil
 		}
-		return ed.Meeting.Submit(meeting.SetAudience{ID: id, Restricted: want.Restricted, Audience: want.Audience, Wider: want.AudienceWiderThanParent})
+		return ed.Meeting.Submit(meeting.SetAudience{
+			ID:         id,
+			Restricted: want.Restricted,
+			Audience:   want.Audience,
+			Wider:      want.AudienceWiderThanParent,
+		})
 	}, func() error {
 		former, ok := ed.Meeting.Participant(current.Reporter)
 		if ok && want.Restricted && want.Reporter != current.Reporter && slices.Contains(want.Audience, current.Reporter) {

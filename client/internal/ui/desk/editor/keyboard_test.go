@@ -23,7 +23,9 @@ func TestFocusIsRestoredAfterClosingPage(t *testing.T) {
 		b.PressKeys(fyne.KeyDown, fyne.KeyReturn)
 		b.TapIconButton(i18n.T("role.secretary")) // the list below has been rebuilt
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Secretary}, Member: true}})
+		b.AssertCalls(meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Secretary}, Member: true},
+		})
 		b.PressEnter()
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText("Trần Anh Tuấn") {
 			t.Errorf("the focus is not on the same person: %T", b.Canvas.Focused())

@@ -67,7 +67,9 @@ func BenchmarkHugeMeeting(b *testing.B) {
 	defer w.Close()
 	defer host.Close()
 	desktest.BenchmarkUIBlockTime(b, "refresh, nothing new", desktest.MaxUIBlockTime, func(int) { host.Refresh() })
-	desktest.BenchmarkUIBlockTime(b, "choose an item", desktest.MaxUIBlockTime, func(n int) { ui.selectItem(meeting.ItemID(fmt.Sprint("i", n%5))) })
+	desktest.BenchmarkUIBlockTime(b, "choose an item", desktest.MaxUIBlockTime, func(n int) {
+		ui.selectItem(meeting.ItemID(fmt.Sprint("i", n%5)))
+	})
 	scroll := ui.agenda.list.Scroll()
 	desktest.BenchmarkUIBlockTime(b, "scroll a screen", desktest.MaxUIBlockTime, func(n int) {
 		step := float32(-700)
@@ -81,12 +83,18 @@ func BenchmarkHugeMeeting(b *testing.B) {
 		host.Refresh()
 	})
 	desktest.BenchmarkUIBlockTime(b, "remote new item", desktest.MaxUIBlockTime, func(n int) {
-		r.View.Items = slices.Insert(slices.Clone(r.View.Items), 3, desktest.SampleItem(fmt.Sprint("new", n), "3a", desktest.LongTitle, "", 15))
+		r.View.Items = slices.Insert(
+			slices.Clone(r.View.Items),
+			3,
+			desktest.SampleItem(fmt.Sprint("new", n), "3a", desktest.LongTitle, "", 15),
+		)
 		host.Refresh()
 		r.View.Items = slices.Delete(r.View.Items, 3, 4)
 	})
 	desktest.BenchmarkUIBlockTime(b, "upload progress", desktest.MaxUIBlockTime, func(n int) {
-		r.View.Uploads = []desk.Upload{{ID: "u", Item: "i0", Name: "x.pdf", TotalBytes: 1 << 30, SentBytes: int64(n), Stage: desk.UploadSending}}
+		r.View.Uploads = []desk.Upload{
+			{ID: "u", Item: "i0", Name: "x.pdf", TotalBytes: 1 << 30, SentBytes: int64(n), Stage: desk.UploadSending},
+		}
 		host.Refresh()
 	})
 }

@@ -104,9 +104,22 @@ type pastePage struct {
 
 // openPastePage opens the page, filled from the clipboard if that seems to hold an agenda.
 func (ed *Editor) openPastePage() {
-	p := &pastePage{Editor: ed, text: input.NewTextArea("", i18n.T("desk.paste_agenda_hint"), 3), problems: pane.NewComponent(),
-		preview: table.New(table.Column{Title: i18n.T("desk.item_title"), Width: 220, Stretch: 4, Wraps: true}, table.Column{Title: i18n.T("desk.item_presenter"), Width: 220, Stretch: 1, Wraps: true},
-			table.Column{Title: i18n.T("desk.column_minutes"), Width: 70}, table.Column{Title: i18n.T("desk.item_unit"), Width: 150, Stretch: 1})}
+	p := &pastePage{
+		Editor:   ed,
+		text:     input.NewTextArea("", i18n.T("desk.paste_agenda_hint"), 3),
+		problems: pane.NewComponent(),
+		preview: table.New(table.Column{Title: i18n.T("desk.item_title"), Width: 220, Stretch: 4, Wraps: true}, table.Column{
+			Title:   i18n.T("desk.item_presenter"),
+			Width:   220,
+			Stretch: 1,
+			Wraps:   true,
+		},
+			table.Column{Title: i18n.T("desk.column_minutes"), Width: 70}, table.Column{
+				Title:   i18n.T("desk.item_unit"),
+				Width:   150,
+				Stretch: 1,
+			}),
+	}
 	p.addButton = widget.NewButton("", widget.ButtonFilled, p.add).WithIcon(icons.Plus)
 	p.preview.OnSelectionChanged = p.refreshPreview
 	p.text.OnChanged = p.parse
@@ -219,7 +232,13 @@ func (p *pastePage) add() {
 		if len(ticked) == 0 || ticked[0] != strconv.Itoa(n) {
 			return nil
 		}
-		f := desk.ItemForm{Title: item.Title, Unit: item.Unit, Reporter: item.presenterID, Kind: item.Kind, PlannedMinutes: item.Minutes}
+		f := desk.ItemForm{
+			Title:          item.Title,
+			Unit:           item.Unit,
+			Reporter:       item.presenterID,
+			Kind:           item.Kind,
+			PlannedMinutes: item.Minutes,
+		}
 		if item.IsSubItem {
 			f.Parent = parent
 		}

@@ -103,7 +103,9 @@ func TestSigningFirstSendsNoEmail(t *testing.T) {
 		send(b, "desk.send_sign_first")
 		acknowledge(b, meeting.Published)
 		b.AssertCalls(meeting.Publish{}, "open invitation")
-		b.Fake.OfficialRows = []officialdocs.Row{{Target: officialdocs.Target{Ref: meeting.OfficialRef{Type: official.Invitation}}, State: official.Issued}}
+		b.Fake.OfficialRows = []officialdocs.Row{
+			{Target: officialdocs.Target{Ref: meeting.OfficialRef{Type: official.Invitation}}, State: official.Issued},
+		}
 		b.Fake.RecordedCalls = nil
 		send(b, "common.send")
 		b.AssertCalls("POST /v1/meetings/m/invitations {ID:ID}")
@@ -132,12 +134,17 @@ func TestSendingOfflinePromisesNoEmail(t *testing.T) {
 func TestGuestWithoutFormOfAddressLeadsToTheStaffList(t *testing.T) {
 	v := desktest.DraftMeetingView()
 	v.PublishProblems = []desk.PublishProblem{{MessageKey: "desk.lacking_honorific", Count: 1}}
-	v.People = []desk.ParticipantRow{{Participant: meeting.Participant{Person: "an", Name: "Lê An", Member: true}, RoleMessageKey: "role.member"},
-		{Participant: meeting.Participant{Person: "hoa", Name: "Đỗ Hòa", WholeMeetingGuest: true}, RoleMessageKey: "role.guest"}}
+	v.People = []desk.ParticipantRow{
+		{Participant: meeting.Participant{Person: "an", Name: "Lê An", Member: true}, RoleMessageKey: "role.member"},
+		{Participant: meeting.Participant{Person: "hoa", Name: "Đỗ Hòa", WholeMeetingGuest: true}, RoleMessageKey: "role.guest"},
+	}
 	for _, mayEdit := range []bool{true, false} {
 		suite.Run(t, v, func(b harness) {
 			var opened meeting.PersonID
-			b.UI.options.OnOpenPerson = func(id meeting.PersonID) bool { opened = id; return mayEdit }
+			b.UI.options.OnOpenPerson = func(id meeting.PersonID) bool {
+				opened = id
+				return mayEdit
+			}
 			b.ShowTab("desk.tab_invitation")
 			b.TapCard(i18n.N("desk.lacking_honorific", 1))
 			if showsHelp := b.ShowsText(i18n.T("desk.honorific_help", "Đỗ Hòa")); opened != "hoa" || showsHelp == mayEdit {
@@ -216,7 +223,13 @@ func TestQueuedEmailsArePolled(t *testing.T) {
 	f := desktest.NewFake(desktest.ViewWithInvitationReplies())
 	f.InvitationEmails = desktest.SampleQueuedInvitations()
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		gone := protocol.Invitee{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.gov.vn", State: protocol.EmailRefused, Code: protocol.MailNoServer}
+		gone := protocol.Invitee{
+			Person: "ha",
+			Name:   "Lê Thu Hà",
+			Mail:   "ha@hailam.gov.vn",
+			State:  protocol.EmailRefused,
+			Code:   protocol.MailNoServer,
+		}
 		f.InvitationEmails = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}
 		desktest.AdvanceTime(invitations.BackgroundPollInterval + time.Second)
 		if !b.ShowsText(i18n.T("emails.kind.refused")) {
@@ -244,7 +257,9 @@ func TestUnitDraftIsPassedToTheOffice(t *testing.T) {
 			t.Error("the room's secretaries, and only they, must be offered")
 		}
 		b.Host.Back()
-		f.View.People = append(f.View.People, desk.ParticipantRow{Participant: meeting.Participant{}.WithDetailsOf(clerk).WithRole(meeting.Secretary)})
+		f.View.People = append(f.View.People, desk.ParticipantRow{
+			Participant: meeting.Participant{}.WithDetailsOf(clerk).WithRole(meeting.Secretary),
+		})
 		b.Host.Refresh()
 		if b.UI.NextStep().Run != nil || b.UI.NextStep().Missing != i18n.T("desk.awaits_office", clerk.Name) {
 			t.Errorf("the author's step is %+v", b.UI.NextStep())

@@ -67,5 +67,14 @@ func (c *readinessCard) build() []fyne.CanvasObject {
 		full = i18n.T("desk.devices_full", n.StorageFull)
 	}
 	badge := widget.Badge{Icon: icons.Download, ShowsCheckMark: n.Ready == n.Connected}
-	return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: badge, Title: i18n.T("desk.devices_ready", n.Ready, n.Connected), Subtitle: i18n.JoinWithDots(left, full)}, nil)}
+	return []fyne.CanvasObject{
+		widget.NewCard(
+			widget.CardData{
+				Badge:    badge,
+				Title:    i18n.T("desk.devices_ready", n.Ready, n.Connected),
+				Subtitle: i18n.JoinWithDots(left, full),
+			},
+			nil,
+		),
+	}
 }

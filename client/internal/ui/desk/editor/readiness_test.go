@@ -28,7 +28,9 @@ func TestOverviewCountsDevicesWithAllDocuments(t *testing.T) {
 		}
 		b.ShowTab("desk.tab_invitation")
 		b.Canvas.(test.WindowlessCanvas).Resize(fyne.NewSize(1024, 768))
-		if !slices.ContainsFunc(uitest.VisibleElements(b.Canvas), func(e uitest.Element) bool { return strings.Contains(e.Text, i18n.T("desk.devices_ready", 1, 3)) }) {
+		if !slices.ContainsFunc(uitest.VisibleElements(b.Canvas), func(e uitest.Element) bool {
+			return strings.Contains(e.Text, i18n.T("desk.devices_ready", 1, 3))
+		}) {
 			t.Error("the count is not on the first screen")
 		}
 		for _, want := range []string{i18n.T("desk.devices_ready", 1, 3), i18n.N("desk.devices_left", 3)} {

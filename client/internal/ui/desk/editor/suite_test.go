@@ -18,15 +18,24 @@ type harness = desktest.Harness[*Editor]
 var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host) {
 	page := desktest.NewMeetingPage()
 	host := pane.NewHost(f, f, page.Refresh)
-	services := Services{Agenda: f, Commands: f, MeetingAdmin: f, RoomAdmin: f,
+	services := Services{
+		Agenda:       f,
+		Commands:     f,
+		MeetingAdmin: f,
+		RoomAdmin:    f,
 		Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f, Library: &f.Library},
 		Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
-		Invitations:  invitations.Services{Agenda: f, Official: f}}
+		Invitations:  invitations.Services{Agenda: f, Official: f},
+	}
 	forms := meetingform.New(host, meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil)
-	ed := New(host, "m", services, Options{MeetingForms: forms, FilePicker: filepicker.New(host, desktest.DialogWithTwoFiles), ShowTab: page.Show,
+	ed := New(host, "m", services, Options{
+		MeetingForms: forms,
+		FilePicker:   filepicker.New(host, desktest.DialogWithTwoFiles),
+		ShowTab:      page.Show,
 		OnOpenOfficial: func(_ string, ref meeting.OfficialRef) {
 			f.RecordedCalls = append(f.RecordedCalls, "open "+string(ref.Type))
-		}})
+		},
+	})
 	host.Stack = page.Stack
 	page.Desk = ed
 	host.Refresh()

@@ -64,7 +64,13 @@ func (r *taskReviewControl) isOnAgenda() bool {
 }
 
 func (r *taskReviewControl) model() any {
-	return []any{r.isAvailable(), r.openTaskCount, r.requestPending, r.isOnAgenda(), r.editor.Meeting.View.Status.ConnState == session.ConnLive}
+	return []any{
+		r.isAvailable(),
+		r.openTaskCount,
+		r.requestPending,
+		r.isOnAgenda(),
+		r.editor.Meeting.View.Status.ConnState == session.ConnLive,
+	}
 }
 
 // button returns the button that adds the review item or updates its task list.

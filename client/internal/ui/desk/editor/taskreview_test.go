@@ -10,7 +10,10 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-var openTaskStats = []task.Stats{{Unit: "Sở Tài chính", Month: "2026-10", CompletedOnTimeCount: 4, OpenCount: 3, OverdueCount: 2}, {Unit: "Sở Xây dựng", Month: "2026-11", CompletedLateCount: 1, OpenCount: 2}}
+var openTaskStats = []task.Stats{
+	{Unit: "Sở Tài chính", Month: "2026-10", CompletedOnTimeCount: 4, OpenCount: 3, OverdueCount: 2},
+	{Unit: "Sở Xây dựng", Month: "2026-11", CompletedLateCount: 1, OpenCount: 2},
+}
 
 func offerTaskReview(b harness) {
 	b.Fake.TaskStats = openTaskStats
@@ -37,7 +40,12 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 		b.PressButton(i18n.T("common.undo"))
 		b.PressButton(i18n.T("common.redo"))
 		b.PressButton(i18n.T("desk.review_again"))
-		b.AssertCalls("review tasks in m", meeting.RemoveItem{ID: "review"}, meeting.RestoreItem{ID: "review", Before: "i1"}, "review tasks in m")
+		b.AssertCalls(
+			"review tasks in m",
+			meeting.RemoveItem{ID: "review"},
+			meeting.RestoreItem{ID: "review", Before: "i1"},
+			"review tasks in m",
+		)
 		b.Fake.PendingCallbacks[1](nil)
 		if !b.ShowsText(i18n.T("desk.did_replace", task.TaskReviewItemTitle)) {
 			t.Error("no notice about the updated list")

@@ -107,7 +107,11 @@ func TestFooterOffersUndo(t *testing.T) {
 		}
 		b.PressButton(i18n.T("common.undo"))
 		b.PressButton(i18n.T("common.redo"))
-		b.AssertCalls(meeting.MoveItem{ID: "i2", Before: "i1"}, meeting.MoveItem{ID: "i2", Before: "i3"}, meeting.MoveItem{ID: "i2", Before: "i1"})
+		b.AssertCalls(
+			meeting.MoveItem{ID: "i2", Before: "i1"},
+			meeting.MoveItem{ID: "i2", Before: "i3"},
+			meeting.MoveItem{ID: "i2", Before: "i1"},
+		)
 		desktest.AdvanceTime(2 * pane.NoticeDuration)
 		if b.ShowsText(i18n.T("desk.did_move", "2")) {
 			t.Error("the notice does not disappear")
@@ -171,7 +175,10 @@ func TestUndoOfMergedEditsKeepsOtherUsersChange(t *testing.T) {
 		b.UI.Undo()
 		b.AssertCalls(itemChange("i1", desktest.DraftMeetingView().Items[0].Title, "Sở Y tế", 40))
 		b.UI.Redo()
-		b.AssertCalls(itemChange("i1", desktest.DraftMeetingView().Items[0].Title, "Sở Y tế", 40), itemChange("i1", "Báo cáo mới", "Sở Y tế", 50))
+		b.AssertCalls(
+			itemChange("i1", desktest.DraftMeetingView().Items[0].Title, "Sở Y tế", 40),
+			itemChange("i1", "Báo cáo mới", "Sở Y tế", 50),
+		)
 	})
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		was := b.Fake.View.Form

@@ -43,12 +43,25 @@ func showDeliveries(b harness) {
 
 func showRegister(b harness) {
 	b.Fake.Handling.Register = []protocol.SecretRegisterEntry{{Number: "1", At: sampleTime, By: "Trần Thu Vân", Pages: 3, Recalled: true},
-		{Number: "2", At: sampleTime, By: "Trần Thu Vân", Pages: 14, Meeting: "Phiên họp tháng 11", Title: "Báo cáo 12/BC-CAX", Recipients: []string{"Đỗ Khắc Tường", "Lưu Thị Hoài Ngân"}}}
+		{
+			Number:     "2",
+			At:         sampleTime,
+			By:         "Trần Thu Vân",
+			Pages:      14,
+			Meeting:    "Phiên họp tháng 11",
+			Title:      "Báo cáo 12/BC-CAX",
+			Recipients: []string{"Đỗ Khắc Tường", "Lưu Thị Hoài Ngân"},
+		}}
 	b.UI.OpenRegister()
 }
 
 func showFailedLAN(b harness) {
-	b.Fake.Handling.LAN = protocol.IndependentLAN{Declared: true, By: "Trần Thu Vân", At: sampleTime, Problems: []string{protocol.LANDefaultRoute, protocol.LANInterfaces}}
+	b.Fake.Handling.LAN = protocol.IndependentLAN{
+		Declared: true,
+		By:       "Trần Thu Vân",
+		At:       sampleTime,
+		Problems: []string{protocol.LANDefaultRoute, protocol.LANInterfaces},
+	}
 	b.UI.IndependentLAN().Push(b.Host, i18n.T("handling.lan"))
 }
 
@@ -68,7 +81,15 @@ func TestEditRules(t *testing.T) {
 		b.PressButton("Đặt độ Mật")
 		b.AssertCalls(
 			meeting.SetDocumentHandling{Handling: meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem}},
-			meeting.SetDocumentHandling{Handling: meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterItem, Grade: meeting.GradeSecret}})
+			meeting.SetDocumentHandling{
+				Handling: meeting.Handling{
+					Watermark:  true,
+					NoDownload: true,
+					NoOffline:  true,
+					Recall:     meeting.RecallAfterItem,
+					Grade:      meeting.GradeSecret,
+				},
+			})
 	})
 }
 
@@ -87,12 +108,33 @@ func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	fake := desktest.FakeWithDraftMeeting
 	suite.TakeScreenshot(t, "rules", fake, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showRules)
-	suite.TakeScreenshot(t, "new-files-phone-en", fake, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.ChooseRules(nil) })
+	suite.TakeScreenshot(
+		t,
+		"new-files-phone-en",
+		fake,
+		desktest.PhoneWindowSize,
+		i18n.English,
+		desktest.LightTheme,
+		func(b harness) { b.UI.ChooseRules(nil) },
+	)
 	suite.TakeScreenshot(t, "deliveries-phone", fake, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, showDeliveries)
-	suite.TakeScreenshot(t, "register-200-dark", fake, desktest.WideWindowSize, i18n.Vietnamese, theme.Options{Mode: theme.Dark, Scale: 2}, showRegister)
+	suite.TakeScreenshot(
+		t,
+		"register-200-dark",
+		fake,
+		desktest.WideWindowSize,
+		i18n.Vietnamese,
+		theme.Options{Mode: theme.Dark, Scale: 2},
+		showRegister,
+	)
 	suite.TakeScreenshot(t, "lan", fake, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showFailedLAN)
 }
 
 func TestPagesFitSmallPhone(t *testing.T) {
-	suite.AssertFitsPhone(t, map[string]func(harness){"rules": showRules, "deliveries": showDeliveries, "register": showRegister, "LAN": showFailedLAN})
+	suite.AssertFitsPhone(t, map[string]func(harness){
+		"rules":      showRules,
+		"deliveries": showDeliveries,
+		"register":   showRegister,
+		"LAN":        showFailedLAN,
+	})
 }

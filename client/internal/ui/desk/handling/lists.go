@@ -46,7 +46,10 @@ func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting
 		case isRecalled() && deleted == len(all):
 			objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("handling.confirmed", deleted, len(all)), "", nil))
 		case isRecalled():
-			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("handling.confirmed", deleted, len(all)), "", nil), help("handling.unconfirmed_help"))
+			objects = append(objects,
+				widget.NewBanner(widget.BannerNotice, i18n.T("handling.confirmed", deleted, len(all)), "", nil),
+				help("handling.unconfirmed_help"),
+			)
 		}
 		for _, d := range all {
 			objects = append(objects, deliveryCard(d, isRecalled()))
@@ -56,9 +59,16 @@ func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting
 }
 
 func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: d.Name, Subtitle: i18n.JoinWithDots(d.Device.Name, i18n.T("handling.received", datefmt.TimeAndDate(d.At.In(workday.VietnamTimeZone))))}
+	data := widget.CardData{
+		Badge:    widget.Badge{Icon: icons.Monitor},
+		Title:    d.Name,
+		Subtitle: i18n.JoinWithDots(d.Device.Name, i18n.T("handling.received", datefmt.TimeAndDate(d.At.In(workday.VietnamTimeZone)))),
+	}
 	if !d.Deleted.IsZero() {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.deleted", datefmt.TimeAndDate(d.Deleted.In(workday.VietnamTimeZone))), widget.ChipNeutral).WithIcon(icons.Check))
+		data.Chips = append(data.Chips,
+			widget.NewChip(i18n.T("handling.deleted", datefmt.TimeAndDate(d.Deleted.In(workday.VietnamTimeZone))), widget.ChipNeutral).
+				WithIcon(icons.Check),
+		)
 	} else if isRecalled {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.unconfirmed"), widget.ChipWaiting))
 	}
@@ -70,31 +80,48 @@ func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
 
 // OpenRegister opens the register of state secrets, newest entry first.
 func (p Pages) OpenRegister() {
-	openFetched(p.Host, "handling.register", protocol.GetSecretRegister.At(), func(r *pane.Remote[protocol.SecretRegister]) (objects []fyne.CanvasObject) {
-		if len(r.Value.Entries) == 0 {
-			objects = append(objects, help("handling.register_empty"))
-		}
-		for _, e := range slices.Backward(r.Value.Entries) {
-			title := e.Title
-			if title == "" {
-				title = i18n.T("noscript.hidden")
+	openFetched(
+		p.Host,
+		"handling.register",
+		protocol.GetSecretRegister.At(),
+		func(r *pane.Remote[protocol.SecretRegister]) (objects []fyne.CanvasObject) {
+			if len(r.Value.Entries) == 0 {
+				objects = append(objects, help("handling.register_empty"))
 			}
-			lines := []fyne.CanvasObject{widget.NewText(i18n.T("handling.register_entry", e.Number, title), widget.StyleStrong),
-				widget.NewText(i18n.JoinWithDots(datefmt.TimeAndDate(e.At.In(workday.VietnamTimeZone)), e.By, i18n.N("agenda.pages", e.Pages), e.Meeting), widget.StyleSecondary)}
-			if len(e.Recipients) > 0 {
-				lines = append(lines, help("handling.recipients", strings.Join(e.Recipients, ", ")))
+			for _, e := range slices.Backward(r.Value.Entries) {
+				title := e.Title
+				if title == "" {
+					title = i18n.T("noscript.hidden")
+				}
+				lines := []fyne.CanvasObject{widget.NewText(i18n.T("handling.register_entry", e.Number, title), widget.StyleStrong),
+					widget.NewText(
+						i18n.JoinWithDots(
+							datefmt.TimeAndDate(e.At.In(workday.VietnamTimeZone)),
+							e.By,
+							i18n.N("agenda.pages", e.Pages),
+							e.Meeting,
+						),
+						widget.StyleSecondary,
+					)}
+				if len(e.Recipients) > 0 {
+					lines = append(lines, help("handling.recipients", strings.Join(e.Recipients, ", ")))
+				}
+				if e.Recalled {
+					lines = append(lines, help("handling.recalled"))
+				}
+				objects = append(objects, widget.NewPanel(widget.Column(4, lines...)))
 			}
-			if e.Recalled {
-				lines = append(lines, help("handling.recalled"))
-			}
-			objects = append(objects, widget.NewPanel(widget.Column(4, lines...)))
-		}
-		return objects
-	})
+			return objects
+		},
+	)
 }
 
-var problemKeys = map[string]string{protocol.LANDefaultRoute: "handling.lan_default_route", protocol.LANNameServer: "handling.lan_name_server",
-	protocol.LANInterfaces: "handling.lan_interfaces", protocol.LANPublicAddress: "handling.lan_public_address"}
+var problemKeys = map[string]string{
+	protocol.LANDefaultRoute:  "handling.lan_default_route",
+	protocol.LANNameServer:    "handling.lan_name_server",
+	protocol.LANInterfaces:    "handling.lan_interfaces",
+	protocol.LANPublicAddress: "handling.lan_public_address",
+}
 
 // IndependentLAN returns the administrator's section for the independent LAN mode.
 func (p Pages) IndependentLAN() *section.View {
@@ -126,11 +153,20 @@ func (p Pages) IndependentLAN() *section.View {
 			}
 		}
 		if status.Declared {
-			objects = append(objects, help("handling.lan_declared_by", status.By, datefmt.TimeAndDate(status.At.In(workday.VietnamTimeZone))))
+			objects = append(objects, help(
+				"handling.lan_declared_by",
+				status.By,
+				datefmt.TimeAndDate(status.At.In(workday.VietnamTimeZone)),
+			))
 		}
 		return append(objects, help("handling.lan_help"), widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(label, widget.ButtonTinted, func() {
-				p.Host.Confirm(widget.Confirmation{Title: label + "?", HelpText: effect, YesLabel: i18n.T("handling.lan_yes"), NoLabel: i18n.T("common.cancel")}, declare)
+				p.Host.Confirm(widget.Confirmation{
+					Title:    label + "?",
+					HelpText: effect,
+					YesLabel: i18n.T("handling.lan_yes"),
+					NoLabel:  i18n.T("common.cancel"),
+				}, declare)
 			}), widget.NewButton(i18n.T("handling.register"), widget.ButtonTinted, p.OpenRegister).WithIcon(icons.List),
 			section.Button("server_status.check_again", icons.RefreshCw, r.Reload)))
 	})

@@ -15,7 +15,12 @@ import (
 )
 
 // strictRules is proposed for a document that becomes confidential.
-var strictRules = meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterMeeting}
+var strictRules = meeting.Handling{
+	Watermark:  true,
+	NoDownload: true,
+	NoOffline:  true,
+	Recall:     meeting.RecallAfterMeeting,
+}
 
 // rulesPage edits the rules of a document, or of files that are about to be uploaded.
 type rulesPage struct {
@@ -151,8 +156,13 @@ func (p *rulesPage) submit() {
 		save()
 		return
 	}
-	p.Host.Confirm(widget.Confirmation{Title: i18n.T("handling.secret_ask"), HelpText: i18n.T("refusal.grade_is_final"),
-		YesLabel: i18n.T("handling.secret_yes"), NoLabel: i18n.T("common.cancel"), Destructive: true}, save)
+	p.Host.Confirm(widget.Confirmation{
+		Title:       i18n.T("handling.secret_ask"),
+		HelpText:    i18n.T("refusal.grade_is_final"),
+		YesLabel:    i18n.T("handling.secret_yes"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, save)
 }
 
 // Summary describes a document's rules in one line. It returns "" for an ordinary document.

@@ -29,7 +29,13 @@ func (inv *Pages) sendInvitationEmails(request protocol.SendInvitations) {
 
 // confirmAndWithdrawInvitations withdraws all invitations after a confirmation.
 func (inv *Pages) confirmAndWithdrawInvitations() {
-	inv.host.Confirm(widget.Confirmation{Title: i18n.T("emails.withdraw_ask"), HelpText: i18n.T("emails.withdraw_help"), YesLabel: i18n.T("emails.withdraw"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+	inv.host.Confirm(widget.Confirmation{
+		Title:       i18n.T("emails.withdraw_ask"),
+		HelpText:    i18n.T("emails.withdraw_help"),
+		YesLabel:    i18n.T("emails.withdraw"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	},
 		func() { inv.sendInvitationEmails(protocol.SendInvitations{Withdraw: true}) })
 }
 
@@ -53,8 +59,14 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		return []any{p, inv.status.Value.Text, inv.status.IsPending(), device.ErrorCode(inv.status.Err)}, ok
 	}, func() fyne.CanvasObject {
 		p, _ := find()
-		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
-			widget.NewText(i18n.Join(". ", inv.stateLabel(inv.deliveryState(p)), deliveryDetails(p), describeHeldVersion(p)), widget.StyleBody)}
+		objects := []fyne.CanvasObject{
+			widget.NewText(p.Name, widget.StyleHeading),
+			widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
+			widget.NewText(
+				i18n.Join(". ", inv.stateLabel(inv.deliveryState(p)), deliveryDetails(p), describeHeldVersion(p)),
+				widget.StyleBody,
+			),
+		}
 		if p.Code != "" && p.ServerReply != "" {
 			objects = append(objects, widget.NewText(i18n.T("emails.server_said", p.ServerReply), widget.StyleSecondary))
 		}
@@ -69,21 +81,37 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		case p.State != "":
 			key = "emails.send_again"
 		}
-		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() { h.Back(); inv.sendInvitationEmails(which) }).WithIcon(icons.Send)
+		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() {
+			h.Back()
+			inv.sendInvitationEmails(which)
+		}).WithIcon(icons.Send)
 		again.SetEnabled(!inv.status.IsPending())
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonTinted, func() { h.Back(); inv.copyTextMessage(id) }).WithIcon(icons.Copy)}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonTinted, func() {
+			h.Back()
+			inv.copyTextMessage(id)
+		}).WithIcon(icons.Copy)}
 		if inv.isAvailable() && inv.status.Value.Mail && (p.Mail != "" || p.State != "") {
 			buttons = append(buttons, again)
 		}
 		if inv.services.Agenda.Meetings().CanAdminister {
-			buttons = append([]fyne.CanvasObject{widget.NewButton(i18n.T("emails.contact"), widget.ButtonTinted, func() { inv.editContact(p) }).WithIcon(icons.Pencil)}, buttons...)
+			buttons = append([]fyne.CanvasObject{
+				widget.NewButton(i18n.T("emails.contact"), widget.ButtonTinted, func() { inv.editContact(p) }).WithIcon(icons.Pencil),
+			}, buttons...)
 		}
 		var notices []fyne.CanvasObject
 		if inv.status.Err != nil {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.status.Err), "", nil))
 		}
-		message := []fyne.CanvasObject{widget.NewText(i18n.T("emails.message"), widget.StyleStrong), widget.NewText(cmp.Or(p.Text, inv.status.Value.Text), widget.StyleBody)}
-		return pane.FormLayout(i18n.T("desk.column_delivery"), h.Back, pane.FooterWithNotices(widget.DialogButtons(buttons...), notices...), append(objects, message...)...)
+		message := []fyne.CanvasObject{
+			widget.NewText(i18n.T("emails.message"), widget.StyleStrong),
+			widget.NewText(cmp.Or(p.Text, inv.status.Value.Text), widget.StyleBody),
+		}
+		return pane.FormLayout(
+			i18n.T("desk.column_delivery"),
+			h.Back,
+			pane.FooterWithNotices(widget.DialogButtons(buttons...), notices...),
+			append(objects, message...)...,
+		)
 	})
 }
 
@@ -105,8 +133,11 @@ func deliveryDetails(invitee protocol.Invitee) string {
 
 // isMailServerError reports whether code indicates a problem with the office's own mail server.
 func isMailServerError(code string) bool {
-	return slices.Contains([]string{protocol.MailNoServer, protocol.MailSignInFailed, protocol.MailSenderRejected, protocol.MailCertificateUntrusted,
-		protocol.MailNoEncryption, protocol.MailGreetingRejected, protocol.MailNotPermitted, protocol.MailHeld}, code)
+	return slices.Contains(
+		[]string{protocol.MailNoServer, protocol.MailSignInFailed, protocol.MailSenderRejected, protocol.MailCertificateUntrusted,
+			protocol.MailNoEncryption, protocol.MailGreetingRejected, protocol.MailNotPermitted, protocol.MailHeld},
+		code,
+	)
 }
 
 // editContact fetches a person's current contact details and then opens the form that edits them. It does not use the

@@ -43,7 +43,8 @@ func (inv *Pages) Update() {
 	if row := inv.document(); row.State == official.Issued && row.Version != inv.issuedVersion {
 		inv.issuedVersion = row.Version
 		inv.meetingDetailsAtLastRequest = nil
-		time.AfterFunc(pollInterval, func() { inv.host.Lifecycle.RunOnMainThread(inv.reloadStatus) }) // its e-mails are queued after the event
+		// its e-mails are queued after the event
+		time.AfterFunc(pollInterval, func() { inv.host.Lifecycle.RunOnMainThread(inv.reloadStatus) })
 	}
 	inv.reloadIfChanged()
 }

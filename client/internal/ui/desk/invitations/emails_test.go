@@ -44,12 +44,17 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 		b.PressButton(i18n.T("emails.send_again"))
 		b.PressMenuItem("desk.row_actions", i18n.T("emails.withdraw"))
 		b.PressButton(i18n.T("emails.withdraw"))
-		if !b.ShowsText(i18n.T("emails.kind.withdrawn")) || slices.ContainsFunc(b.UI.menu(), func(i widget.MenuItem) bool { return i.Label == i18n.T("emails.withdraw") }) {
+		if !b.ShowsText(i18n.T("emails.kind.withdrawn")) ||
+			slices.ContainsFunc(b.UI.menu(), func(i widget.MenuItem) bool { return i.Label == i18n.T("emails.withdraw") }) {
 			t.Error("the withdrawal is not shown, or is still offered")
 		}
 		b.TapCard("Đỗ Thị Lan")
 		b.PressButton(i18n.T("emails.withdraw_again"))
-		b.AssertCalls("POST /v1/meetings/m/invitations {ID:ID People:[ha]}", "POST /v1/meetings/m/invitations {ID:ID Withdraw:true}", "POST /v1/meetings/m/invitations {ID:ID People:[lan] Withdraw:true}")
+		b.AssertCalls(
+			"POST /v1/meetings/m/invitations {ID:ID People:[ha]}",
+			"POST /v1/meetings/m/invitations {ID:ID Withdraw:true}",
+			"POST /v1/meetings/m/invitations {ID:ID People:[lan] Withdraw:true}",
+		)
 	})
 }
 

@@ -21,7 +21,9 @@ func (inv *Pages) retryAllButton() []fyne.CanvasObject {
 	if len(request.People) == 0 {
 		return nil
 	}
-	retry := widget.NewButton(i18n.N("emails.retry_all", len(request.People)), widget.ButtonTinted, func() { inv.sendInvitationEmails(request) }).WithIcon(icons.RefreshCw)
+	retry := widget.NewButton(i18n.N("emails.retry_all", len(request.People)), widget.ButtonTinted, func() {
+		inv.sendInvitationEmails(request)
+	}).WithIcon(icons.RefreshCw)
 	retry.SetEnabled(!inv.status.IsPending())
 	return []fyne.CanvasObject{widget.NewWrappingRow(0, retry)}
 }

@@ -70,7 +70,10 @@ func (inv *Pages) confirmSending() {
 	}
 	dialog := widget.NewDialog(widget.NewScroll(column), 640)
 	button := func(key string, kind widget.ButtonKind, run func()) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), kind, func() { dialog.Hide(); run() })
+		return widget.NewButton(i18n.T(key), kind, func() {
+			dialog.Hide()
+			run()
+		})
 	}
 	send := func() {
 		if inv.publish() && mails {
@@ -87,7 +90,10 @@ func (inv *Pages) confirmSending() {
 	if isIssued || !isOnline {
 		buttons = append(buttons, button("common.send", widget.ButtonFilled, send))
 	} else {
-		buttons = append(buttons, button("desk.send_as_is", widget.ButtonTinted, send), button("desk.send_sign_first", widget.ButtonFilled, sign))
+		buttons = append(buttons,
+			button("desk.send_as_is", widget.ButtonTinted, send),
+			button("desk.send_sign_first", widget.ButtonFilled, sign),
+		)
 	}
 	dialog.WithFooter(buttons...).ShowOn(c)
 }

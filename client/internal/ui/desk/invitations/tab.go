@@ -68,12 +68,25 @@ func (t *tab) Refresh() {
 	if v.Exists {
 		t.reloadIfChanged()
 	}
-	t.rows.RebuildIfChanged([]any{invitationFingerprint(v), t.status.Value, v.InvitationResponses, v.UnitRows, v.Phase}, func() fyne.CanvasObject {
-		t.fillRegister()
-		return nil
-	})
+	t.rows.RebuildIfChanged(
+		[]any{invitationFingerprint(v), t.status.Value, v.InvitationResponses, v.UnitRows, v.Phase},
+		func() fyne.CanvasObject {
+			t.fillRegister()
+			return nil
+		},
+	)
 	checks := t.options.Checks()
-	model := []any{checks.Model, t.document(), t.status.Value, t.status.IsPending(), device.ErrorCode(t.status.Err), v.InvitationResponses, v.Phase, v.IsUnitDraft, t.isAvailable()}
+	model := []any{
+		checks.Model,
+		t.document(),
+		t.status.Value,
+		t.status.IsPending(),
+		device.ErrorCode(t.status.Err),
+		v.InvitationResponses,
+		v.Phase,
+		v.IsUnitDraft,
+		t.isAvailable(),
+	}
 	if t.side.RebuildIfChanged(model, func() fyne.CanvasObject { return widget.Column(theme.Gap, t.buildSide(checks)...) }) {
 		t.content.Refresh()
 	}
@@ -81,7 +94,9 @@ func (t *tab) Refresh() {
 
 // invitees returns the participants who get an invitation.
 func (inv *Pages) invitees() []desk.ParticipantRow {
-	return slices.DeleteFunc(slices.Clone(inv.meeting.View.People), func(p desk.ParticipantRow) bool { return p.HasRole(meeting.Projector) })
+	return slices.DeleteFunc(slices.Clone(inv.meeting.View.People), func(p desk.ParticipantRow) bool {
+		return p.HasRole(meeting.Projector)
+	})
 }
 
 // unitPrefix starts the ID of an invited unit's row.
@@ -92,7 +107,12 @@ func (t *tab) fillRegister() {
 	columns := []table.Column{{Title: i18n.T("desk.column_recipient"), Width: 190, Stretch: 1, Wraps: true},
 		{Title: i18n.T("desk.column_receives"), Width: 170, Stretch: 1}, {Title: i18n.T("desk.column_channel"), Width: 150, Stretch: 2}}
 	if v.Phase != meeting.Draft {
-		columns = append(columns, table.Column{Title: i18n.T("desk.column_delivery"), Width: 190, Stretch: 3, IsFilter: true},
+		columns = append(columns, table.Column{
+			Title:    i18n.T("desk.column_delivery"),
+			Width:    190,
+			Stretch:  3,
+			IsFilter: true,
+		},
 			table.Column{Title: i18n.T("desk.column_reply"), Width: 170, Stretch: 3, IsFilter: true})
 	}
 	var rows []table.Row
@@ -120,11 +140,25 @@ func (t *tab) fillRegister() {
 	for _, p := range t.invitees() {
 		delivery := deliveries[p.Person]
 		delete(deliveries, p.Person)
-		add(string(p.Person), nameCell(p.Name), receivesCell(v.Items, p.Participant), t.channelCell(delivery), t.deliveryCell(delivery), replies[p.Person])
+		add(
+			string(p.Person),
+			nameCell(p.Name),
+			receivesCell(v.Items, p.Participant),
+			t.channelCell(delivery),
+			t.deliveryCell(delivery),
+			replies[p.Person],
+		)
 	}
 	for _, p := range t.status.Value.People { // those who are no longer invited
 		if _, ok := deliveries[p.Person]; ok {
-			add(string(p.Person), nameCell(p.Name), table.Cell{Text: i18n.T("desk.no_items")}, t.channelCell(p), t.deliveryCell(p), table.Cell{})
+			add(
+				string(p.Person),
+				nameCell(p.Name),
+				table.Cell{Text: i18n.T("desk.no_items")},
+				t.channelCell(p),
+				t.deliveryCell(p),
+				table.Cell{},
+			)
 		}
 	}
 	t.register.Set(columns, rows)

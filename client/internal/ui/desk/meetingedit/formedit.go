@@ -58,7 +58,11 @@ func (e *FormEditTracker[F]) Save(edited F) error {
 func (e *FormEditTracker[F]) beginUndoStep(now, want F) {
 	c := &form.UndoableChange[F]{Before: now, After: want}
 	e.change = c
-	e.step = e.Session.RecordUndoStep(UndoStep{Description: e.Describe(), Undo: func() error { return e.applyChange(c.After, c.Before) }, Redo: func() error { return e.applyChange(c.Before, c.After) }})
+	e.step = e.Session.RecordUndoStep(UndoStep{
+		Description: e.Describe(),
+		Undo:        func() error { return e.applyChange(c.After, c.Before) },
+		Redo:        func() error { return e.applyChange(c.Before, c.After) },
+	})
 }
 
 func (e *FormEditTracker[F]) applyChange(from, to F) error {

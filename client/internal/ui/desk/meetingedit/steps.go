@@ -73,7 +73,12 @@ func (m *Session) NoticesModel() any {
 func (m *Session) Notices() []fyne.CanvasObject {
 	var banners []fyne.CanvasObject
 	if m.RefusalCode != "" {
-		banners = append(banners, widget.NewBanner(widget.BannerError, i18n.Refusal(m.RefusalCode), i18n.T("common.close"), func() { m.ShowCommandResult(nil) }))
+		banners = append(banners, widget.NewBanner(
+			widget.BannerError,
+			i18n.Refusal(m.RefusalCode),
+			i18n.T("common.close"),
+			func() { m.ShowCommandResult(nil) },
+		))
 	}
 	if m.Notice != "" {
 		banners = append(banners, widget.NewBanner(widget.BannerNotice, m.Notice, i18n.T("common.close"), func() { m.SetNotice("") }))

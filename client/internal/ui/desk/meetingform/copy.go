@@ -27,7 +27,13 @@ import (
 // which must then stay loaded after the form closes.
 func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool) {
 	mf.services.Device.OpenMeeting(source.ID)
-	m := desk.MeetingForm{Kind: source.Kind, Place: source.Place, Body: source.Body, HostUnit: source.HostUnit, FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress}
+	m := desk.MeetingForm{
+		Kind:          source.Kind,
+		Place:         source.Place,
+		Body:          source.Body,
+		HostUnit:      source.HostUnit,
+		FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress,
+	}
 	m.Title, m.Starts = guessNextTitleAndStart(source.Title, source.Starts, mf.host.Now())
 	m.Starts = avoidDayOff(mf.services.RoomAdmin.Org().Room.DaysOff, source.Starts, m.Starts)
 	if !source.Ends.IsZero() {
@@ -92,7 +98,13 @@ const (
 )
 
 func newCopyPreviewPanel(mf *Forms, sourceID string) *copyPreviewPanel {
-	return &copyPreviewPanel{forms: mf, sourceID: sourceID, component: pane.NewComponent(), chosenItems: map[meeting.ItemID]bool{}, chosenOptions: map[copyOption]bool{}}
+	return &copyPreviewPanel{
+		forms:         mf,
+		sourceID:      sourceID,
+		component:     pane.NewComponent(),
+		chosenItems:   map[meeting.ItemID]bool{},
+		chosenOptions: map[copyOption]bool{},
+	}
 }
 
 // selectedOptions returns the state of the check boxes. By default, the next meeting continues with the unfinished

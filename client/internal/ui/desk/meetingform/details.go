@@ -28,7 +28,9 @@ func (d *DetailsForms) openDiscardForm() {
 	reason.ShowPresets(i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake"))
 	f.Save = func() error {
 		// Not queued while offline, because a colleague might edit the draft before the command arrives.
-		d.forms.host.Send(session.Command(d.meeting.ID, meeting.Discard{Reason: reason.Value()}), f.BeginRequest(func() { d.meeting.RefusalCode = "" }))
+		d.forms.host.Send(session.Command(d.meeting.ID, meeting.Discard{Reason: reason.Value()}), f.BeginRequest(func() {
+			d.meeting.RefusalCode = ""
+		}))
 		return nil
 	}
 	f.Open(i18n.T("discard.title"), i18n.T("discard.title"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
@@ -59,12 +61,17 @@ func mergeMeeting(current, from, to desk.MeetingForm, ifUnchanged bool) desk.Mee
 func (d *DetailsForms) Open() {
 	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
 	x.addOrganizerFields(d.forms.services.RoomAdmin.Org(), d.meeting.View.Form, false, d.meeting.View.IsUnitDraft)
-	e := &meetingedit.FormEditTracker[desk.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
-		Current: func() (desk.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
+	e := &meetingedit.FormEditTracker[desk.MeetingForm]{
+		Session:   d.meeting,
+		BaseValue: d.meeting.View.Form,
+		Merge:     mergeMeeting,
+		Equal:     sameMeeting,
+		Current:   func() (desk.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
 		Set: func(current, want desk.MeetingForm) error {
 			return d.meeting.Submit(meeting.Describe{Description: want.Description(), WithoutBody: want.Body == "" && current.Body != ""})
 		},
-		Describe: func() string { return i18n.T("desk.did_details") }}
+		Describe: func() string { return i18n.T("desk.did_details") },
+	}
 	x.form.Autosave = func() error { return e.Save(x.readValidValues(e.BaseValue)) }
 	x.formOfAddress.OnChange = x.form.ScheduleAutosave
 	x.form.ValidateAcrossFields = func() bool {
@@ -79,7 +86,12 @@ func (d *DetailsForms) Open() {
 	}
 	objects := x.objects()
 	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would withdraw all replies
-		objects = append(x.organizerFields(), x.title.Field, x.kind.Object(), x.formOfAddress.Object(i18n.T("desk.address")), widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary))
+		objects = append(x.organizerFields(),
+			x.title.Field,
+			x.kind.Object(),
+			x.formOfAddress.Object(i18n.T("desk.address")),
+			widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary),
+		)
 	}
 	x.form.Open(i18n.T("desk.details"), i18n.T("common.done"), objects...)
 }

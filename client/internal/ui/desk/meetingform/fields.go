@@ -55,7 +55,9 @@ func newMeetingFields(mf *Forms, draftID string, m desk.MeetingForm) *meetingFie
 
 // addScheduleInputs adds the fields for the place and the time to a form. The other fields of the result are nil.
 func addScheduleInputs(mf *Forms, f *form.Form, m desk.MeetingForm) *meetingFields {
-	x := &meetingFields{form: f, conflicts: pane.NewComponent(),
+	x := &meetingFields{
+		form:      f,
+		conflicts: pane.NewComponent(),
 		place:     f.AddInput(i18n.T("desk.place"), i18n.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
 		firstDay:  f.AddInput(i18n.T("desk.date"), i18n.T("desk.date_hint"), form.FormatDate(m.Starts), false, 20),
 		startTime: f.AddInput(i18n.T("desk.from"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Starts), false, 20),
@@ -72,12 +74,22 @@ func addScheduleInputs(mf *Forms, f *form.Form, m desk.MeetingForm) *meetingFiel
 
 // objects returns the fields, with the extra objects placed after the times.
 func (x *meetingFields) objects(extra ...fyne.CanvasObject) []fyne.CanvasObject {
-	fields := append(x.organizerFields(), x.title.Field, pane.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object())
+	fields := append(x.organizerFields(),
+		x.title.Field,
+		pane.EqualColumnsOrStack(theme.Gap, 320, x.kind.Object(), x.place.Object()),
+		x.timeFields(),
+		x.conflicts.Object(),
+	)
 	return append(append(fields, extra...), x.formOfAddress.Object(i18n.T("desk.address")))
 }
 
 func (x *meetingFields) timeFields() fyne.CanvasObject {
-	return pane.EqualColumnsOrStack(theme.Gap, 460, form.NewFieldPair(x.firstDay.Field, x.startTime.Field), form.NewFieldPair(x.endTime.Field, x.lastDay.Field))
+	return pane.EqualColumnsOrStack(
+		theme.Gap,
+		460,
+		form.NewFieldPair(x.firstDay.Field, x.startTime.Field),
+		form.NewFieldPair(x.endTime.Field, x.lastDay.Field),
+	)
 }
 
 // readFormValues returns the form's values. If the times are inconsistent, it shows an error under the field and
@@ -137,8 +149,16 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 // readValidValues returns the form's values. For each field with invalid input, it uses the value from base. It does
 // not report inconsistent start and end times; that happens only when the form is closed.
 func (x *meetingFields) readValidValues(base desk.MeetingForm) desk.MeetingForm {
-	m := desk.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
-		Starts: base.Starts, Ends: base.Ends, Body: x.body.Selected(), HostUnit: cmp.Or(x.hostUnit.Selected(), base.HostUnit)}
+	m := desk.MeetingForm{
+		Title:         x.title.ValueOr(base.Title),
+		Kind:          x.kind.ValueOr(base.Kind),
+		Place:         x.place.ValueOr(base.Place),
+		FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
+		Starts:        base.Starts,
+		Ends:          base.Ends,
+		Body:          x.body.Selected(),
+		HostUnit:      cmp.Or(x.hostUnit.Selected(), base.HostUnit),
+	}
 	if m.Body == "" && !x.isBodyCleared {
 		m.Body = base.Body
 	}

@@ -114,7 +114,13 @@ func (mf *Forms) OpenFromList(v agenda.MeetingsView, isCopy bool) {
 		mf.OpenCopyMeetingForm(sources[i], false)
 	}
 	list.Empty = func() fyne.CanvasObject { return widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), "", nil) }
-	list.Set([]table.Column{{Title: i18n.T("schedule.meeting"), Width: 200, Stretch: 1, Wraps: true}, {Title: i18n.T("schedule.time"), Width: 130}}, rows)
+	list.Set(
+		[]table.Column{
+			{Title: i18n.T("schedule.meeting"), Width: 200, Stretch: 1, Wraps: true},
+			{Title: i18n.T("schedule.time"), Width: 130},
+		},
+		rows,
+	)
 	help := widget.NewText(i18n.T("desk.copy_from_help"), widget.StyleSecondary)
 	mf.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.copy_from"), mf.host.Back, help, list.Object())})
 }

@@ -47,10 +47,31 @@ func TestGuessNextTitleAndStart(t *testing.T) {
 		want         string
 		wantedStarts time.Time
 	}{
-		{"two months", "Phiên họp tháng 11, nhiệm vụ tháng 12/2026", at(2026, 11, 23), at(2026, 11, 25), "Phiên họp tháng 12, nhiệm vụ tháng 01/2027", at(2026, 12, 28)},
-		{"a month on, the fourth Monday", "Phiên họp thường kỳ tháng 11", at(2026, 11, 23), at(2026, 11, 25), "Phiên họp thường kỳ tháng 12", at(2026, 12, 28)},
+		{
+			"two months",
+			"Phiên họp tháng 11, nhiệm vụ tháng 12/2026",
+			at(2026, 11, 23),
+			at(2026, 11, 25),
+			"Phiên họp tháng 12, nhiệm vụ tháng 01/2027",
+			at(2026, 12, 28),
+		},
+		{
+			"a month on, the fourth Monday",
+			"Phiên họp thường kỳ tháng 11",
+			at(2026, 11, 23),
+			at(2026, 11, 25),
+			"Phiên họp thường kỳ tháng 12",
+			at(2026, 12, 28),
+		},
 		{"over the new year", "Phiên họp tháng 12/2026", at(2026, 12, 8), at(2026, 12, 9), "Phiên họp tháng 01/2027", at(2027, 1, 12)},
-		{"a fifth Monday", "Phiên họp tháng 11 năm 2026", at(2026, 11, 30), at(2026, 12, 1), "Phiên họp tháng 12 năm 2026", at(2026, 12, 28)},
+		{
+			"a fifth Monday",
+			"Phiên họp tháng 11 năm 2026",
+			at(2026, 11, 30),
+			at(2026, 12, 1),
+			"Phiên họp tháng 12 năm 2026",
+			at(2026, 12, 28),
+		},
 		{"long ago", "Phiên họp tháng 3", at(2026, 3, 2), at(2026, 11, 25), "Phiên họp tháng 12", at(2026, 12, 7)},
 		{"a week on", "Giao ban tuần 48", at(2026, 11, 23), at(2026, 11, 25), "Giao ban tuần 49", at(2026, 11, 30)},
 		{"a month that is not the meeting's", "Báo cáo tháng 10", at(2026, 11, 23), at(2026, 11, 25), "Báo cáo tháng 10", at(2026, 11, 30)},
@@ -141,7 +162,8 @@ func TestSuggestionsAppearOnlyForFocusedField(t *testing.T) {
 			t.Errorf("the empty field offers %q", visibleSuggestions(b))
 		}
 		next()
-		if b.Canvas.Focused() != b.TextFieldAt(2).Focusable() || slices.ContainsFunc(visibleSuggestions(b), func(s string) bool { return strings.Contains(s, "Phiên họp") }) {
+		if b.Canvas.Focused() != b.TextFieldAt(2).Focusable() ||
+			slices.ContainsFunc(visibleSuggestions(b), func(s string) bool { return strings.Contains(s, "Phiên họp") }) {
 			t.Errorf("Tab does not skip the suggestions: %q", visibleSuggestions(b))
 		}
 	})

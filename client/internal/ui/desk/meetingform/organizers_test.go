@@ -29,7 +29,15 @@ func TestChoosingABodyProposesItsUnit(t *testing.T) {
 			t.Error("an office without units has additional fields")
 		}
 	})
-	suite.TakeScreenshot(t, "details-with-body", desktest.FakeWithUnits, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.Open() })
+	suite.TakeScreenshot(
+		t,
+		"details-with-body",
+		desktest.FakeWithUnits,
+		desktest.WideWindowSize,
+		i18n.Vietnamese,
+		desktest.LightTheme,
+		func(b harness) { b.UI.Open() },
+	)
 }
 
 func TestOnlyTheUserRemovesTheBody(t *testing.T) {

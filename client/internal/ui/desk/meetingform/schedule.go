@@ -37,7 +37,12 @@ func (d *DetailsForms) Notices() []fyne.CanvasObject {
 	banners := conflictBanners(v.Conflicts)
 	for _, vote := range v.LateAdvanceVotes[:min(len(v.LateAdvanceVotes), maxConflictBanners)] {
 		deadline := vote.Deadline.Local()
-		banners = append(banners, widget.NewBanner(widget.BannerNotice, i18n.T("schedule.vote_late", vote.ItemNumber, datefmt.Time(deadline), datefmt.Date(deadline)), "", nil))
+		banners = append(banners, widget.NewBanner(
+			widget.BannerNotice,
+			i18n.T("schedule.vote_late", vote.ItemNumber, datefmt.Time(deadline), datefmt.Date(deadline)),
+			"",
+			nil,
+		))
 	}
 	return banners
 }
@@ -47,7 +52,11 @@ func (d *DetailsForms) Notices() []fyne.CanvasObject {
 func (d *DetailsForms) Menu(onChanged func()) (out []widget.MenuItem) {
 	v := d.meeting.View
 	if v.CanReschedule {
-		out = append(out, widget.MenuItem{Icon: icons.Calendar, Label: i18n.T("schedule.move"), Run: func() { d.OpenRescheduleForm(onChanged) }})
+		out = append(out, widget.MenuItem{
+			Icon:  icons.Calendar,
+			Label: i18n.T("schedule.move"),
+			Run:   func() { d.OpenRescheduleForm(onChanged) },
+		})
 	}
 	if v.CanCancel {
 		out = append(out, widget.MenuItem{Icon: icons.X, Label: i18n.T("schedule.cancel"), Run: func() { d.openCancelForm(onChanged) }})
@@ -86,7 +95,11 @@ func conflictBanners(conflicts []desk.ScheduleConflict) (out []fyne.CanvasObject
 func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string) (update func()) {
 	update = func() {
 		starts, ends, _, _ := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
-		conflicts := mf.services.MeetingAdmin.ScheduleConflicts(meetingID, chairsFromID, desk.MeetingForm{Place: x.place.Value(), Starts: starts, Ends: ends})
+		conflicts := mf.services.MeetingAdmin.ScheduleConflicts(meetingID, chairsFromID, desk.MeetingForm{
+			Place:  x.place.Value(),
+			Starts: starts,
+			Ends:   ends,
+		})
 		if x.conflicts.RebuildIfChanged(conflicts, func() fyne.CanvasObject {
 			if len(conflicts) == 0 {
 				return nil
@@ -110,7 +123,12 @@ func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string
 // addReasonInput adds the field for the reason that the invitees will read.
 func addReasonInput(f *form.Form) *form.Input {
 	reason := f.AddInput(i18n.T("schedule.reason"), "", "", true, meeting.MaxScheduleReason)
-	reason.ShowPresets(i18n.T("schedule.reason_chair"), i18n.T("schedule.reason_clash"), i18n.T("schedule.reason_documents"), i18n.T("schedule.reason_weather"))
+	reason.ShowPresets(
+		i18n.T("schedule.reason_chair"),
+		i18n.T("schedule.reason_clash"),
+		i18n.T("schedule.reason_documents"),
+		i18n.T("schedule.reason_weather"),
+	)
 	return reason
 }
 
@@ -119,7 +137,13 @@ func (d *DetailsForms) openCancelForm(onCancelled func()) {
 	f.DismissLabel = i18n.T("common.back")
 	reason := addReasonInput(f)
 	f.Save = func() error {
-		d.forms.host.Confirm(widget.Confirmation{Title: i18n.T("schedule.cancel_ask"), HelpText: i18n.T("schedule.cancel_final"), YesLabel: i18n.T("schedule.cancel_submit"), NoLabel: i18n.T("common.back"), Destructive: true},
+		d.forms.host.Confirm(widget.Confirmation{
+			Title:       i18n.T("schedule.cancel_ask"),
+			HelpText:    i18n.T("schedule.cancel_final"),
+			YesLabel:    i18n.T("schedule.cancel_submit"),
+			NoLabel:     i18n.T("common.back"),
+			Destructive: true,
+		},
 			func() {
 				d.forms.host.Send(session.Command(d.meeting.ID, meeting.Cancel{Reason: reason.Value()}), f.BeginRequest(onCancelled))
 			})
@@ -157,9 +181,16 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 			in.Field.SetText("")
 		}
 	})
-	f.Open(i18n.T("schedule.move"), i18n.T("schedule.move_submit"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
-		pane.EqualColumnsOrStack(theme.Gap, 320, reason.Object(), x.place.Object()), x.timeFields(), x.conflicts.Object(), widget.NewWrappingRow(theme.Gap, noDate),
-		widget.NewText(i18n.T("schedule.move_help"), widget.StyleSecondary))
+	f.Open(
+		i18n.T("schedule.move"),
+		i18n.T("schedule.move_submit"),
+		widget.NewText(d.meeting.View.Title, widget.StyleHeading),
+		pane.EqualColumnsOrStack(theme.Gap, 320, reason.Object(), x.place.Object()),
+		x.timeFields(),
+		x.conflicts.Object(),
+		widget.NewWrappingRow(theme.Gap, noDate),
+		widget.NewText(i18n.T("schedule.move_help"), widget.StyleSecondary),
+	)
 }
 
 // keepDuration moves the end of a one-day meeting with its start, until the user edits the end.

@@ -27,7 +27,9 @@ type unfinishedItemsPanel struct {
 }
 
 func newUnfinishedItemsPanel(mf *Forms, fields *meetingFields, earlier []agenda.MeetingRow) *unfinishedItemsPanel {
-	held := slices.DeleteFunc(slices.Clone(earlier), func(m agenda.MeetingRow) bool { return m.Phase != meeting.Closed || m.CancellationReason != "" })
+	held := slices.DeleteFunc(slices.Clone(earlier), func(m agenda.MeetingRow) bool {
+		return m.Phase != meeting.Closed || m.CancellationReason != ""
+	})
 	p := &unfinishedItemsPanel{forms: mf, fields: fields, held: held, component: pane.NewComponent()}
 	previous := fields.kind.Field.OnChanged
 	fields.kind.Field.OnChanged = func(text string) {
@@ -50,7 +52,9 @@ func (p *unfinishedItemsPanel) refresh() {
 		p.forms.services.Device.OpenMeeting(best.ID)
 	}
 	summary, _ := p.forms.services.MeetingAdmin.PreviewCopy(p.source.ID)
-	if p.component.RebuildIfChanged([]any{p.source.ID, summary.Unfinished}, func() fyne.CanvasObject { return p.build(summary.Unfinished) }) {
+	if p.component.RebuildIfChanged([]any{p.source.ID, summary.Unfinished}, func() fyne.CanvasObject {
+		return p.build(summary.Unfinished)
+	}) {
 		p.fields.form.Refresh()
 	}
 }

@@ -68,13 +68,19 @@ func (pp *Pages) isChairman(person device.PersonRow) bool {
 func (pp *Pages) addParticipants(people []meeting.Participant) {
 	m := pp.meeting
 	_, hasChairman := pp.findCommitteeChairman()
-	people = slices.DeleteFunc(slices.Clone(people), func(p meeting.Participant) bool { _, ok := m.Participant(p.Person); return ok })
+	people = slices.DeleteFunc(slices.Clone(people), func(p meeting.Participant) bool {
+		_, ok := m.Participant(p.Person)
+		return ok
+	})
 	if len(people) == 0 {
 		m.ShowUndoNotice(i18n.T("groups.nobody_new"))
 	}
 	m.ShowCommandResult(meetingedit.DoEach(m, people, "desk.did_people", func(p meeting.Participant) error {
 		p.Chairman = p.Chairman && !hasChairman
-		return m.Do(meetingedit.UndoStep{Redo: func() error { return m.Submit(meeting.SetParticipant{Participant: p}) }, Undo: func() error { return m.Submit(meeting.RemoveParticipant{Person: p.Person}) }})
+		return m.Do(meetingedit.UndoStep{
+			Redo: func() error { return m.Submit(meeting.SetParticipant{Participant: p}) },
+			Undo: func() error { return m.Submit(meeting.RemoveParticipant{Person: p.Person}) },
+		})
 	}))
 }
 
@@ -82,7 +88,9 @@ func (pp *Pages) addParticipants(people []meeting.Participant) {
 // secretaries and shared displays, so that "select all" cannot lock the user out of the meeting.
 func (pp *Pages) setRoles(people []desk.ParticipantRow, preset rolePreset) {
 	if len(people) > 1 {
-		people = slices.DeleteFunc(people, func(p desk.ParticipantRow) bool { return p.HasRole(meeting.Secretary) || p.HasRole(meeting.Projector) })
+		people = slices.DeleteFunc(people, func(p desk.ParticipantRow) bool {
+			return p.HasRole(meeting.Secretary) || p.HasRole(meeting.Projector)
+		})
 	}
 	pp.meeting.ShowCommandResult(meetingedit.DoEach(pp.meeting, people, "desk.did_roles", func(p desk.ParticipantRow) error {
 		next := preset.applyTo(p.Participant)
@@ -95,13 +103,18 @@ func (pp *Pages) setRoles(people []desk.ParticipantRow, preset rolePreset) {
 
 // newEditTracker returns the tracker that saves changes to a participant and records their undo step.
 func (pp *Pages) newEditTracker(p desk.ParticipantRow) *meetingedit.FormEditTracker[meeting.Participant] {
-	return &meetingedit.FormEditTracker[meeting.Participant]{Session: pp.meeting, BaseValue: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
+	return &meetingedit.FormEditTracker[meeting.Participant]{
+		Session:   pp.meeting,
+		BaseValue: p.Participant,
+		Merge:     mergeParticipant,
+		Equal:     sameParticipant,
 		Current: func() (meeting.Participant, bool) {
 			now, ok := pp.meeting.Participant(p.Person)
 			return now.Participant, ok
 		},
 		Set:      func(_, want meeting.Participant) error { return pp.saveParticipant(want) },
-		Describe: func() string { return i18n.T("desk.did_person", p.Name) }}
+		Describe: func() string { return i18n.T("desk.did_person", p.Name) },
+	}
 }
 
 // removeParticipant removes a person from the meeting. Undo adds the person again and also restores the person's access
@@ -118,7 +131,12 @@ func (pp *Pages) removeParticipant(p desk.ParticipantRow) error {
 		err := pp.meeting.Submit(meeting.SetParticipant{Participant: p.Participant})
 		for _, was := range named {
 			if i, ok := pp.meeting.FindItem(was.ID); ok && err == nil && !slices.Contains(i.Audience, p.Person) {
-				err = pp.meeting.Submit(meeting.SetAudience{ID: i.ID, Restricted: i.Restricted, Audience: append(slices.Clone(i.Audience), p.Person), Wider: i.AudienceWiderThanParent})
+				err = pp.meeting.Submit(meeting.SetAudience{
+					ID:         i.ID,
+					Restricted: i.Restricted,
+					Audience:   append(slices.Clone(i.Audience), p.Person),
+					Wider:      i.AudienceWiderThanParent,
+				})
 			}
 		}
 		return err

@@ -39,7 +39,13 @@ func (pp *Pages) showGroups(anchor fyne.CanvasObject, add func([]meeting.Partici
 }
 
 func (pp *Pages) confirmDeleteGroup(g admin.Group) {
-	pp.host.Confirm(widget.Confirmation{Title: i18n.T("groups.delete_ask", g.Name), HelpText: i18n.T("groups.delete_help"), YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+	pp.host.Confirm(widget.Confirmation{
+		Title:       i18n.T("groups.delete_ask", g.Name),
+		HelpText:    i18n.T("groups.delete_help"),
+		YesLabel:    i18n.T("common.delete"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	},
 		func() {
 			pp.host.Send(protocol.DeleteGroup.At(string(g.ID)).Call, pp.meeting.ShowCommandResult)
 		})
@@ -59,8 +65,15 @@ func (pp *Pages) openSaveGroupForm(people []desk.ParticipantRow) {
 		participants[i] = p.Participant
 	}
 	f.Save = func() error {
-		pp.services.RoomAdmin.SaveGroup(name.Value(), participants, f.BeginRequest(func() { pp.meeting.ShowUndoNotice(i18n.T("groups.saved", name.Value())) }))
+		pp.services.RoomAdmin.SaveGroup(name.Value(), participants, f.BeginRequest(func() {
+			pp.meeting.ShowUndoNotice(i18n.T("groups.saved", name.Value()))
+		}))
 		return nil
 	}
-	f.Open(i18n.T("groups.save"), i18n.T("common.save"), widget.NewText(i18n.T("groups.save_help", i18n.N("desk.audience_count", len(people))), widget.StyleBody), name.Object())
+	f.Open(
+		i18n.T("groups.save"),
+		i18n.T("common.save"),
+		widget.NewText(i18n.T("groups.save_help", i18n.N("desk.audience_count", len(people))), widget.StyleBody),
+		name.Object(),
+	)
 }

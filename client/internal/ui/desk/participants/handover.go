@@ -16,10 +16,15 @@ func (pp *Pages) HandoverStep() pane.Step {
 	v := pp.services.RoomAdmin.Org()
 	isRoomSecretary := func(id meeting.PersonID) bool { return v.Room.People[id].IsSecretary() && !v.Room.Locked[id] }
 	if isRoomSecretary(v.Me.Person) {
-		return pane.Step{Label: i18n.T("desk.step_accept"), Missing: i18n.T("desk.unit_draft"),
-			Run: func() { m.ShowCommandResult(m.Submit(meeting.TakeOver{})) }}
+		return pane.Step{
+			Label:   i18n.T("desk.step_accept"),
+			Missing: i18n.T("desk.unit_draft"),
+			Run:     func() { m.ShowCommandResult(m.Submit(meeting.TakeOver{})) },
+		}
 	}
-	at := slices.IndexFunc(m.View.People, func(p desk.ParticipantRow) bool { return p.HasRole(meeting.Secretary) && isRoomSecretary(p.Person) })
+	at := slices.IndexFunc(m.View.People, func(p desk.ParticipantRow) bool {
+		return p.HasRole(meeting.Secretary) && isRoomSecretary(p.Person)
+	})
 	if at >= 0 {
 		return pane.Step{Missing: i18n.T("desk.awaits_office", m.View.People[at].Name)}
 	}

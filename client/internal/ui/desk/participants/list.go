@@ -30,7 +30,13 @@ type listTab struct {
 
 // NewTab returns the tab that lists the participants. Call it once.
 func (pp *Pages) NewTab() pane.Tab {
-	pp.tab = &listTab{Pages: pp, content: pane.NewSpaceFillingComponent(), toolbar: pane.NewComponent(), notices: pane.NewComponent(), table: table.New(table.Column{})}
+	pp.tab = &listTab{
+		Pages:   pp,
+		content: pane.NewSpaceFillingComponent(),
+		toolbar: pane.NewComponent(),
+		notices: pane.NewComponent(),
+		table:   table.New(table.Column{}),
+	}
 	pp.tab.table.IsSortable = true
 	pp.tab.table.Menu = pp.tab.menu
 	return pp.tab
@@ -55,8 +61,11 @@ func (l *listTab) Refresh() {
 }
 
 func (l *listTab) build(wide bool) fyne.CanvasObject {
-	l.table.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 190, Stretch: 1, Wraps: true}, table.Column{Title: i18n.T("desk.column_position"), Width: 130, Stretch: 2},
-		table.Column{Title: i18n.T("desk.column_role"), Width: 200, Stretch: 1})
+	l.table.SetColumns(
+		table.Column{Title: i18n.T("desk.column_name"), Width: 190, Stretch: 1, Wraps: true},
+		table.Column{Title: i18n.T("desk.column_position"), Width: 130, Stretch: 2},
+		table.Column{Title: i18n.T("desk.column_role"), Width: 200, Stretch: 1},
+	)
 	l.table.OnSelectionChanged = nil
 	l.table.OnActivated = nil
 	l.table.OnDelete = nil
@@ -109,7 +118,10 @@ func (l *listTab) rows() []table.Row {
 		if l.meeting.View.CanEdit {
 			role.OnChoose = func(preset int) { l.setRoles(l.participants([]string{string(p.Person)}), rolePresets[preset]) }
 		}
-		rows[i] = table.Row{ID: string(p.Person), Cells: []table.Cell{{Text: p.Name, SortKey: text.NameSortKey(p.Name)}, {Text: l.participantDetails(p)}, role}}
+		rows[i] = table.Row{
+			ID:    string(p.Person),
+			Cells: []table.Cell{{Text: p.Name, SortKey: text.NameSortKey(p.Name)}, {Text: l.participantDetails(p)}, role},
+		}
 	}
 	return rows
 }
@@ -153,11 +165,20 @@ func (l *listTab) buildToolbar() fyne.CanvasObject {
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("desk.row_actions"), nil).WithoutLabel()
 	more.OnTapped = func() { widget.ShowMenu(pane.CanvasOf(more), l.menu(l.table.Selection())...) }
 	more.Hidden = !v.CanEdit
-	return widget.WithPadding(theme.Gap, 8, widget.Row(8, 0, buttons, widget.NewText(l.meeting.ParticipantSummary(), widget.StyleSecondary), more))
+	return widget.WithPadding(theme.Gap, 8, widget.Row(
+		8,
+		0,
+		buttons,
+		widget.NewText(l.meeting.ParticipantSummary(), widget.StyleSecondary),
+		more,
+	))
 }
 
 func (l *listTab) showRoles() {
-	input.Menu{Options: rolePresetOptions(), OnPicked: func(i int) { l.setRoles(l.participants(l.table.Selection()), rolePresets[i]) }}.ShowBelow(l.toolbar.Object())
+	input.Menu{
+		Options:  rolePresetOptions(),
+		OnPicked: func(i int) { l.setRoles(l.participants(l.table.Selection()), rolePresets[i]) },
+	}.ShowBelow(l.toolbar.Object())
 }
 
 // menu returns the actions for some participants. Without any, it offers to save all of them as a group.
@@ -185,7 +206,12 @@ func (l *listTab) confirmRemove(ids []string) {
 	if len(people) == 1 {
 		who = people[0].Name
 	}
-	l.host.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_participant_ask", who), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
+	l.host.Confirm(widget.Confirmation{
+		Title:       i18n.T("desk.remove_participant_ask", who),
+		YesLabel:    i18n.T("common.remove"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, func() {
 		l.meeting.ShowCommandResult(meetingedit.DoEach(l.meeting, people, "desk.did_people_remove", l.removeParticipant))
 	})
 }

@@ -122,7 +122,9 @@ func TestAddChairmanOnPhone(t *testing.T) {
 		b.TextFieldAt(0).OnSubmitted("hung")
 		b.PressButton(i18n.T("role.member"))
 		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Member: true}},
-			meeting.SetParticipant{Participant: meeting.Participant{Person: "hung", Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true}})
+			meeting.SetParticipant{
+				Participant: meeting.Participant{Person: "hung", Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true},
+			})
 		if b.Host.Stack.Depth() != 1 {
 			t.Error("the roster is still open")
 		}
@@ -134,13 +136,17 @@ func TestChairmanIsChosenInAnOfficeWithoutBodies(t *testing.T) {
 		b.UI.openList()
 		b.TapCard("Phạm Thị Ngọc Ánh")
 		b.PressButton(i18n.T("desk.members_with_chairman", "Phạm Thị Ngọc Ánh"))
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true}})
+		b.AssertCalls(meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "anh", Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true},
+		})
 	})
 }
 
 func TestSavedGroups(t *testing.T) {
 	f := desktest.FakeWithDraftMeeting()
-	f.SavedGroups = []admin.Group{{ID: "g", Name: "Ủy ban", Participants: []meeting.Participant{{Person: "tuan"}, {Person: "anh", Member: true}}}}
+	f.SavedGroups = []admin.Group{
+		{ID: "g", Name: "Ủy ban", Participants: []meeting.Participant{{Person: "tuan"}, {Person: "anh", Member: true}}},
+	}
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		b.UI.openList()
 		b.PressButton(i18n.T("groups.add"))
@@ -153,7 +159,11 @@ func TestSavedGroups(t *testing.T) {
 		b.PressMenuItem("desk.row_actions", i18n.T("groups.save"))
 		b.TextFieldAt(0).SetText("Thường trực")
 		b.PressButton(i18n.T("common.save"))
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Member: true}}, "DELETE /v1/groups/g", "save group Thường trực: [minh ha]")
+		b.AssertCalls(
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Member: true}},
+			"DELETE /v1/groups/g",
+			"save group Thường trực: [minh ha]",
+		)
 	})
 }
 
@@ -164,6 +174,8 @@ func TestMemberOfABodyWhoBecomesSecretaryStillVotes(t *testing.T) {
 		b.UI.openList()
 		b.PressCell("Trần Anh Tuấn", 2)
 		b.PickOption(i18n.T("role.secretary"))
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Secretary}, Member: true}})
+		b.AssertCalls(meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Secretary}, Member: true},
+		})
 	})
 }

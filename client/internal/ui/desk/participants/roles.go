@@ -58,7 +58,12 @@ type participantFields struct {
 // participant from the meeting.
 func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 	h := pp.host
-	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInDropDown(p)}
+	x := &participantFields{
+		form:           form.New(h, "part", pp.meeting.ID, string(p.Person)),
+		roles:          form.NewOptionGroup(true, roleLabels()),
+		isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}),
+		standIn:        pp.newStandInDropDown(p),
+	}
 	x.editTracker = pp.newEditTracker(p)
 	x.setFormValues(p.Participant)
 	x.roles.OnChange = x.form.ScheduleAutosave
@@ -70,7 +75,12 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 	x.form.Autosave = func() error { return x.editTracker.Save(x.readFormValues()) }
 	x.form.OnModelChange = x.applyRemoteChanges
 	remove := widget.NewButton(i18n.T("desk.remove_participant"), widget.ButtonDestructive, func() {
-		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_participant_ask", p.Name), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		h.Confirm(widget.Confirmation{
+			Title:       i18n.T("desk.remove_participant_ask", p.Name),
+			YesLabel:    i18n.T("common.remove"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		},
 			func() {
 				x.form.Flush()
 				now, _ := pp.meeting.Participant(p.Person)
@@ -81,9 +91,17 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 				x.form.Close()
 			})
 	}).WithIcon(icons.Trash2)
-	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(p.FullPosition(), widget.StyleSecondary)}, pp.buildUpdateFromRosterPanel(x.form, p)...)
+	objects := append([]fyne.CanvasObject{
+		widget.NewText(p.Name, widget.StyleHeading),
+		widget.NewText(p.FullPosition(), widget.StyleSecondary),
+	}, pp.buildUpdateFromRosterPanel(x.form, p)...)
 	x.form.Open(i18n.T("desk.person_role"), i18n.T("common.done"), append(objects,
-		x.roles.Object(i18n.T("desk.functions")), x.isMemberOption.Object(i18n.T("desk.roll")), x.standIn.Field, widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, remove))...)
+		x.roles.Object(i18n.T("desk.functions")),
+		x.isMemberOption.Object(i18n.T("desk.roll")),
+		x.standIn.Field,
+		widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary),
+		widget.NewWrappingRow(theme.Gap, remove),
+	)...)
 }
 
 // buildUpdateFromRosterPanel offers to update a participant's name and position from the room's roster. A meeting
@@ -108,7 +126,13 @@ func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p desk.ParticipantRow)
 			pp.meeting.ShowCommandResult(nil)
 		}
 	}).WithIcon(icons.RefreshCw)
-	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", i18n.JoinWithDots(now.Name, now.FullPosition())), widget.StyleBody), widget.NewWrappingRow(theme.Gap, take)))}
+	return []fyne.CanvasObject{
+		widget.NewPanel(widget.Column(
+			8,
+			widget.NewText(i18n.T("desk.name_now", i18n.JoinWithDots(now.Name, now.FullPosition())), widget.StyleBody),
+			widget.NewWrappingRow(theme.Gap, take),
+		)),
+	}
 }
 
 // setFormValues sets the fields from p.
@@ -123,7 +147,11 @@ func (x *participantFields) setFormValues(p meeting.Participant) {
 
 // readFormValues returns the participant with the values of the fields applied.
 func (x *participantFields) readFormValues() meeting.Participant {
-	chosen := meeting.Participant{Member: x.isMemberOption.Selected[0] || x.isMemberOption.Selected[1], Chairman: x.isMemberOption.Selected[1], StandInFor: x.standIn.Selected()}
+	chosen := meeting.Participant{
+		Member:     x.isMemberOption.Selected[0] || x.isMemberOption.Selected[1],
+		Chairman:   x.isMemberOption.Selected[1],
+		StandInFor: x.standIn.Selected(),
+	}
 	for i, fn := range assignableRoles {
 		if x.roles.Selected[i] {
 			chosen.Roles = append(chosen.Roles, fn)

@@ -49,14 +49,20 @@ func TestConcurrentRoleEdits(t *testing.T) {
 		b.Fake.View.People[1].Roles = []meeting.Role{meeting.Chair}
 		b.Host.Refresh()
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair, meeting.Secretary}, Member: true}})
+		b.AssertCalls(meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair, meeting.Secretary}, Member: true},
+		})
 		b.Fake.RecordedCalls = nil
 		b.TapIconButton(i18n.T("desk.is_member"))
 		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}})
+		b.AssertCalls(meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair, meeting.Secretary}},
+		})
 		b.Fake.RecordedCalls = nil
 		b.UI.meeting.Undo()
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair}, Member: true}})
+		b.AssertCalls(meeting.SetParticipant{
+			Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair}, Member: true},
+		})
 	})
 }
 

@@ -33,10 +33,25 @@ type rosterPanel struct {
 
 // newRosterPanel creates the panel. It calls onAdding, which may be nil, before it adds people.
 func (pp *Pages) newRosterPanel(onAdding func()) *rosterPanel {
-	r := &rosterPanel{Pages: pp, onAdding: onAdding, search: input.NewSearchField("desk.find_name"), buttons: pane.NewComponent(), emptyNote: pane.NewComponent(),
-		table: table.New(table.Column{Title: i18n.T("desk.not_participants"), Width: 170, Stretch: 1, Wraps: true}, table.Column{Title: i18n.T("desk.column_position"), Width: 170, Stretch: 1})}
-	r.table.OnSelectionChanged = func() { r.refresh(); r.object.Refresh() }
-	r.search.OnChanged = func(string) { r.refresh(); r.object.Refresh() }
+	r := &rosterPanel{
+		Pages:     pp,
+		onAdding:  onAdding,
+		search:    input.NewSearchField("desk.find_name"),
+		buttons:   pane.NewComponent(),
+		emptyNote: pane.NewComponent(),
+		table: table.New(
+			table.Column{Title: i18n.T("desk.not_participants"), Width: 170, Stretch: 1, Wraps: true},
+			table.Column{Title: i18n.T("desk.column_position"), Width: 170, Stretch: 1},
+		),
+	}
+	r.table.OnSelectionChanged = func() {
+		r.refresh()
+		r.object.Refresh()
+	}
+	r.search.OnChanged = func(string) {
+		r.refresh()
+		r.object.Refresh()
+	}
 	r.search.OnCancelled = pp.host.Back // does nothing beside the table
 	r.search.OnSubmitted = r.selectFirstMatch
 	scroll := widget.NewScroll(widget.WithPadding(16, 12, widget.Column(8, r.buttons.Object(), r.search, r.table, r.emptyNote.Object())))
@@ -57,7 +72,11 @@ func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
 	r.addLabel = widget.NewText("", widget.StyleStrong)
 	r.addButtons = []*widget.Button{member, guest, other}
 	r.chairmanOffer = pane.NewComponent()
-	return widget.Column(0, widget.Column(8, widget.Row(8, 0, r.addLabel, other), widget.NewWrappingRow(8, member, guest)), r.chairmanOffer.Object())
+	return widget.Column(
+		0,
+		widget.Column(8, widget.Row(8, 0, r.addLabel, other), widget.NewWrappingRow(8, member, guest)),
+		r.chairmanOffer.Object(),
+	)
 }
 
 // refreshChairmanOffer shows a button that adds the selection as members, and its first person as Chairman and chair. It is
@@ -89,12 +108,14 @@ func (r *rosterPanel) refreshChairmanOffer() bool {
 // addPeople opens the roster on a page of its own, for narrow screens.
 func (pp *Pages) addPeople() {
 	r := pp.newRosterPanel(pp.host.Back)
-	pp.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.add_person"), pp.host.Back, nil, r.object), Refresh: func() bool {
-		if r.refresh() {
-			r.object.Refresh()
-		}
-		return pp.meeting.View.CanEdit
-	}})
+	pp.host.Stack.Push(
+		pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.add_person"), pp.host.Back, nil, r.object), Refresh: func() bool {
+			if r.refresh() {
+				r.object.Refresh()
+			}
+			return pp.meeting.View.CanEdit
+		}},
+	)
 }
 
 func (r *rosterPanel) addToMeeting(people []meeting.Participant) {
@@ -135,7 +156,11 @@ func (r *rosterPanel) refresh() bool {
 	} else {
 		r.addLabel.SetText(i18n.N("desk.add_count_as", count))
 	}
-	return r.buttons.RebuildIfChanged([]any{len(r.services.RoomAdmin.Groups()) > 0, r.services.RoomAdmin.People().CanEdit}, r.buildButtons) || changed
+	return r.buttons.RebuildIfChanged(
+		[]any{len(r.services.RoomAdmin.Groups()) > 0, r.services.RoomAdmin.People().CanEdit},
+		r.buildButtons,
+	) ||
+		changed
 }
 
 // rows returns the people who match the search. Selected people follow them, so that a search keeps the selection.
@@ -144,7 +169,9 @@ func (r *rosterPanel) rows() []table.Row {
 	selected := r.table.Selection()
 	people := slices.Clone(deskui.SearchPeople(all, r.search.Text()))
 	for _, p := range all {
-		if len(people) < len(all) && slices.Contains(selected, string(p.ID)) && !slices.ContainsFunc(people, func(q device.PersonRow) bool { return q.ID == p.ID }) {
+		if len(people) < len(all) &&
+			slices.Contains(selected, string(p.ID)) &&
+			!slices.ContainsFunc(people, func(q device.PersonRow) bool { return q.ID == p.ID }) {
 			people = append(people, p)
 		}
 	}

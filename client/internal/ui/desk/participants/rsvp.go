@@ -68,7 +68,9 @@ func (pp *Pages) BuildReplySummary() []fyne.CanvasObject {
 	if at := v.RemindedAt.Local(); !at.IsZero() && v.UnansweredCount > 0 {
 		counts = i18n.Join("\n", counts, i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)))
 	}
-	out := []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("rsvp.list"), widget.StyleStrong), widget.NewText(counts, widget.StyleSecondary))}
+	out := []fyne.CanvasObject{
+		widget.Column(4, widget.NewText(i18n.T("rsvp.list"), widget.StyleStrong), widget.NewText(counts, widget.StyleSecondary)),
+	}
 	if !v.CanRecordResponses || v.UnansweredCount == 0 {
 		return out
 	}
@@ -126,20 +128,35 @@ func (pp *Pages) findReplyOfPerson(id meeting.PersonID) (desk.InviteeResponseRow
 // behalf, or create an account for the stand-in who will replace the person.
 func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 	h := pp.host
-	h.PushPanel(func() (any, bool) { row, ok := pp.findReplyOfPerson(id); return []any{row, pp.meeting.RefusalCode}, ok }, func() fyne.CanvasObject {
+	h.PushPanel(func() (any, bool) {
+		row, ok := pp.findReplyOfPerson(id)
+		return []any{row, pp.meeting.RefusalCode}, ok
+	}, func() fyne.CanvasObject {
 		row, _ := pp.findReplyOfPerson(id)
 		label, icon := replyLabelAndIcon(row.Answer.Reply)
-		objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", replyDetailsText(row)), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{
+			widget.NewText(row.Name, widget.StyleHeading),
+			widget.NewText(i18n.Join("\n", replyDetailsText(row)), widget.StyleSecondary),
+		}
 		var notices []fyne.CanvasObject
 		if pp.meeting.RefusalCode != "" {
-			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowCommandResult(nil) }))
+			notices = append(notices, widget.NewBanner(
+				widget.BannerError,
+				i18n.Refusal(pp.meeting.RefusalCode),
+				i18n.T("common.close"),
+				func() { pp.meeting.ShowCommandResult(nil) },
+			))
 		}
 		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
 		if row.Answer.Reply == meeting.SendsSubstitute && pp.meeting.View.InvitationResponses.CanRecordResponses {
 			if row.StandInName != "" {
 				objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandInName, row.Name), widget.StyleBody))
 			} else if pp.services.Agenda.Meetings().CanAdminister {
-				objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("rsvp.make_account"), widget.ButtonFilled, func() { pp.openStandInForm(row) }).WithIcon(icons.Plus)))
+				objects = append(objects, widget.NewWrappingRow(
+					theme.Gap,
+					widget.NewButton(i18n.T("rsvp.make_account"), widget.ButtonFilled, func() { pp.openStandInForm(row) }).
+						WithIcon(icons.Plus),
+				))
 			} else {
 				objects = append(objects, widget.NewText(i18n.T("rsvp.account_by_desk"), widget.StyleSecondary))
 			}
@@ -149,9 +166,13 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 		}
 		replies := widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonTinted, func() { pp.recordComing(row) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X))
+			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).
+				WithIcon(icons.X))
 		if !row.MustAttendInPerson {
-			replies.Add(widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).WithIcon(icons.Users))
+			replies.Add(
+				widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).
+					WithIcon(icons.Users),
+			)
 		}
 		objects = append(objects, form.NewControlLabel(i18n.T("rsvp.note_down")), replies)
 		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(nil, notices...), objects...)
@@ -165,8 +186,12 @@ func (pp *Pages) recordComing(row desk.InviteeResponseRow) {
 		record()
 		return
 	}
-	pp.host.Confirm(widget.Confirmation{Title: i18n.T("rsvp.comes_in_person", row.Name), HelpText: i18n.T("rsvp.comes_in_person_help", row.StandInName),
-		YesLabel: i18n.T("rsvp.coming"), NoLabel: i18n.T("common.cancel")}, record)
+	pp.host.Confirm(widget.Confirmation{
+		Title:    i18n.T("rsvp.comes_in_person", row.Name),
+		HelpText: i18n.T("rsvp.comes_in_person_help", row.StandInName),
+		YesLabel: i18n.T("rsvp.coming"),
+		NoLabel:  i18n.T("common.cancel"),
+	}, record)
 }
 
 // recordReplyForPerson records a reply on behalf of a person. Undo restores their earlier reply, if any. It is not offered
@@ -175,11 +200,21 @@ func (pp *Pages) recordReplyForPerson(row desk.InviteeResponseRow, reply meeting
 	reply.Person = row.ID
 	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, reply)
 	if err == nil && row.Answer.Reply != "" && !row.IsImplied && row.StandInName == "" {
-		before := meeting.GiveRSVP{Person: row.ID, Reply: row.Answer.Reply, Reason: row.Answer.Reason, Name: row.Answer.Name, Position: row.Answer.Position}
+		before := meeting.GiveRSVP{
+			Person:   row.ID,
+			Reply:    row.Answer.Reply,
+			Reason:   row.Answer.Reason,
+			Name:     row.Answer.Name,
+			Position: row.Answer.Position,
+		}
 		give := func(a meeting.GiveRSVP) func() error {
 			return func() error { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }
 		}
-		pp.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_answer", row.Name), Undo: give(before), Redo: give(reply)})
+		pp.meeting.RecordUndoStep(meetingedit.UndoStep{
+			Description: i18n.T("desk.did_answer", row.Name),
+			Undo:        give(before),
+			Redo:        give(reply),
+		})
 	}
 	pp.meeting.ShowCommandResult(err)
 	return err

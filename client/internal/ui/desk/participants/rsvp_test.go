@@ -48,7 +48,10 @@ func TestCreateStandInAccount(t *testing.T) {
 		}
 		b.PressButton(i18n.T("common.add"))
 		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls("add person Phạm Thị Chi|Phó Chánh Văn phòng|Ủy ban nhân dân thành phố|0|false|person PIN 6 digits", "new (Phạm Thị Chi) stands in for tuan")
+		b.AssertCalls(
+			"add person Phạm Thị Chi|Phó Chánh Văn phòng|Ủy ban nhân dân thành phố|0|false|person PIN 6 digits",
+			"new (Phạm Thị Chi) stands in for tuan",
+		)
 		if !b.ShowsText(i18n.T("signin.pin_of", "Phạm Thị Chi")) {
 			t.Error("the PIN is not shown")
 		}
@@ -57,7 +60,9 @@ func TestCreateStandInAccount(t *testing.T) {
 
 func TestStandInKeepsExistingAccount(t *testing.T) {
 	v := desktest.ViewWithInvitationReplies()
-	v.NonParticipants = []device.PersonRow{{ID: "chi", Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Unit: "Ủy ban nhân dân thành phố"}}
+	v.NonParticipants = []device.PersonRow{
+		{ID: "chi", Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Unit: "Ủy ban nhân dân thành phố"},
+	}
 	suite.Run(t, v, func(b harness) {
 		b.Fake.Roster.People = v.NonParticipants
 		b.UI.ReplyCells()["tuan"].OnPress()

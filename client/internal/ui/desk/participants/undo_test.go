@@ -15,9 +15,17 @@ func TestUndo(t *testing.T) {
 		b.TapIconButton(i18n.T("role.secretary"))
 		b.PressButton(i18n.T("common.done"))
 	},
-		[]any{meeting.SetParticipant{Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest, meeting.Secretary}}}},
+		[]any{
+			meeting.SetParticipant{
+				Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest, meeting.Secretary}},
+			},
+		},
 		[]any{meeting.SetParticipant{Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest}}}},
-		[]any{meeting.SetParticipant{Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest, meeting.Secretary}}}})
+		[]any{
+			meeting.SetParticipant{
+				Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest, meeting.Secretary}},
+			},
+		})
 	assertUndoable(t, "participant", func(b harness) {
 		b.Fake.View.Items[0].Audience = []meeting.PersonID{"bao"}
 		b.Host.Refresh()

@@ -28,17 +28,22 @@ func (pp *Pages) memberUpdateBanner() fyne.CanvasObject {
 	for _, p := range updates {
 		names = append(names, p.Name)
 	}
-	return widget.NewBanner(widget.BannerNotice, i18n.T("bodies.members_differ", i18n.Join(", ", names...)), i18n.T("bodies.update_members"), func() {
-		var err error
-		for _, p := range updates {
-			var update meeting.Command = meeting.SetParticipant{Participant: p}
-			if row, ok := pp.meeting.Participant(p.Person); ok && !row.InRoster {
-				update = meeting.RemoveParticipant{Person: p.Person}
+	return widget.NewBanner(
+		widget.BannerNotice,
+		i18n.T("bodies.members_differ", i18n.Join(", ", names...)),
+		i18n.T("bodies.update_members"),
+		func() {
+			var err error
+			for _, p := range updates {
+				var update meeting.Command = meeting.SetParticipant{Participant: p}
+				if row, ok := pp.meeting.Participant(p.Person); ok && !row.InRoster {
+					update = meeting.RemoveParticipant{Person: p.Person}
+				}
+				err = cmp.Or(err, pp.meeting.Submit(update))
 			}
-			err = cmp.Or(err, pp.meeting.Submit(update))
-		}
-		pp.meeting.ShowCommandResult(err)
-	})
+			pp.meeting.ShowCommandResult(err)
+		},
+	)
 }
 
 // OpenInvitedUnits lists the invited units with the people whom they have named.
@@ -55,7 +60,9 @@ func (pp *Pages) OpenInvitedUnits() {
 
 func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
 	structure := pp.services.RoomAdmin.Org().Room.Org
-	units := slices.DeleteFunc(deskui.ActiveUnits(structure, ""), func(id org.UnitID) bool { return pp.meeting.View.InvitedUnits[id].Name != "" })
+	units := slices.DeleteFunc(deskui.ActiveUnits(structure, ""), func(id org.UnitID) bool {
+		return pp.meeting.View.InvitedUnits[id].Name != ""
+	})
 	menu := input.Menu{Multiple: true, OnPicked: func(int) {}, OnClosed: func(selected []int) {
 		var err error
 		for _, i := range selected {

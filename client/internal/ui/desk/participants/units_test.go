@@ -31,5 +31,13 @@ func TestInviteUnits(t *testing.T) {
 		b.AssertCalls(meeting.InviteUnit{Unit: "office"}, meeting.NameAttendees{Unit: "economy", People: []meeting.PersonID{"chi"}},
 			meeting.InviteUnit{Unit: "economy", Withdraw: true})
 	})
-	suite.TakeScreenshot(t, "invited-units", fakeWithInvitedUnit, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenInvitedUnits() })
+	suite.TakeScreenshot(
+		t,
+		"invited-units",
+		fakeWithInvitedUnit,
+		desktest.WideWindowSize,
+		i18n.Vietnamese,
+		desktest.LightTheme,
+		func(b harness) { b.UI.OpenInvitedUnits() },
+	)
 }

@@ -53,7 +53,11 @@ func (a *Area) buildClockPanel(d clockDoubt, times fyne.CanvasObject, postpone f
 		help = i18n.Join(" ", help, i18n.T("clock.ask_administrator"))
 	}
 	buttons = append(buttons, widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone))
-	return widget.NewPanel(widget.Column(10,
-		widget.NewText(title, widget.StyleStrong), times, widget.NewText(help, widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, buttons...),
+	return widget.NewPanel(widget.Column(
+		10,
+		widget.NewText(title, widget.StyleStrong),
+		times,
+		widget.NewText(help, widget.StyleSecondary),
+		widget.NewWrappingRow(theme.Gap, buttons...),
 	)).WithColors(theme.NoticeBackground, theme.BorderColor).WithSummary(widget.NewBanner(widget.BannerNotice, title, "", nil))
 }

@@ -60,7 +60,12 @@ func hasNumber(number, phrase string) bool {
 func (f *searchPage) buildDestinations() fyne.CanvasObject {
 	rows := widget.Column(0)
 	for _, d := range f.destinations {
-		rows.Add(widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: d.icon}, Title: d.title, Subtitle: d.subtitle, ShowChevron: true}, d.open))
+		rows.Add(widget.NewCard(widget.CardData{
+			Badge:       widget.Badge{Icon: d.icon},
+			Title:       d.title,
+			Subtitle:    d.subtitle,
+			ShowChevron: true,
+		}, d.open))
 	}
 	return rows
 }

@@ -46,8 +46,13 @@ type homeModel struct {
 func (v *Page) Model() any {
 	meetings := v.Agenda.Meetings()
 	reading := v.Agenda.ReadingList()
-	v.data = homeModel{Office: v.Shell.RoomName(), Meetings: meetings, Inbox: v.Inbox(meetings),
-		Next: v.loadNextMeeting(meetings.Next(), reading.PriorityDocuments), HasWaitingBar: v.Shell.HasFooter()}
+	v.data = homeModel{
+		Office:        v.Shell.RoomName(),
+		Meetings:      meetings,
+		Inbox:         v.Inbox(meetings),
+		Next:          v.loadNextMeeting(meetings.Next(), reading.PriorityDocuments),
+		HasWaitingBar: v.Shell.HasFooter(),
+	}
 	v.data.IsWide = v.Shell.Window.Canvas().Size().Width >= theme.Scaled(pane.MinWidthForSidebar)
 	for _, e := range reading.Started[:min(len(reading.Started), maxStartedRows)] {
 		e.Document = withoutProgress(e.Document)
@@ -153,8 +158,13 @@ func (v *Page) buildStarted() []fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, e := range v.data.Started {
 		d := e.Document
-		data := widget.CardData{Title: d.Title, Subtitle: i18n.T("home.page", d.LastReadPage, d.PageCount), ShowChevron: true,
-			ClampsTitle: true, Leading: v.NewCover(e.MeetingID, d, fyne.NewSize(44, 60), nil)}
+		data := widget.CardData{
+			Title:       d.Title,
+			Subtitle:    i18n.T("home.page", d.LastReadPage, d.PageCount),
+			ShowChevron: true,
+			ClampsTitle: true,
+			Leading:     v.NewCover(e.MeetingID, d, fyne.NewSize(44, 60), nil),
+		}
 		if e.NotedPages > 0 {
 			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.N("home.noted_pages", e.NotedPages))
 		}
@@ -175,8 +185,14 @@ func (v *Page) buildSchedule() []fyne.CanvasObject {
 		if today := v.data.Meetings.Today; starts.Before(today) || starts.After(today.AddDate(0, 0, 21)) {
 			when = datefmt.TimeAndDate(starts) // the day alone is ambiguous
 		}
-		data := widget.CardData{Leading: newDayLabel(starts), Title: m.Title, ClampsTitle: true, ChipsBelow: true,
-			Subtitle: display.JoinWithDots(when, m.Place), Chips: v.stateChips(m)}
+		data := widget.CardData{
+			Leading:     newDayLabel(starts),
+			Title:       m.Title,
+			ClampsTitle: true,
+			ChipsBelow:  true,
+			Subtitle:    display.JoinWithDots(when, m.Place),
+			Chips:       v.stateChips(m),
+		}
 		rows = append(rows, widget.NewCard(data, func() { v.openMeeting(m) }))
 	}
 	if len(rows) == 0 && v.data.Next.ID != "" && !v.Shell.IsCompact() {

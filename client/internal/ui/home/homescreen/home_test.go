@@ -23,7 +23,12 @@ import (
 // tell that user to wait for an invitation.
 func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{ConnState: session.ConnLive}, Me: screentest.SampleUser, Loaded: true, CanCreate: true}
+	f.MeetingsView = agenda.MeetingsView{
+		Status:    agenda.Status{ConnState: session.ConnLive},
+		Me:        screentest.SampleUser,
+		Loaded:    true,
+		CanCreate: true,
+	}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText(i18n.T("meetings.none_prepare")) || s.ShowsText(i18n.T("meetings.none_help")) {
 		t.Error("a secretary is told to wait for an invitation")
@@ -39,7 +44,11 @@ func TestStatisticsAreOfferedToChairsAndSecretaries(t *testing.T) {
 	for role, want := range map[meeting.Role]bool{meeting.Chair: true, meeting.Secretary: true, meeting.Guest: false} {
 		f := screentest.SignedInFake()
 		options := screentest.VietnameseOptions(1)
-		f.MeetingsView = agenda.MeetingsView{Me: screentest.SampleUser, Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Title: "Phiên họp", PhaseKey: "phase.closed", Roles: []meeting.Role{role}}}}
+		f.MeetingsView = agenda.MeetingsView{
+			Me:     screentest.SampleUser,
+			Loaded: true,
+			Past:   []agenda.MeetingRow{{ID: "m", Title: "Phiên họp", PhaseKey: "phase.closed", Roles: []meeting.Role{role}}},
+		}
 		options.Consoles.Statistics = func(shell.NavigationCallbacks) shell.Console { return nil }
 		if got := screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics"); got != want {
 			t.Errorf("%s: the button is shown: %v", role, got)

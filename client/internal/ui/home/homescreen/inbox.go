@@ -73,8 +73,10 @@ func askToJoinRoom(a *Area, r inbox.Row) {
 			a.Shell.Host.Send(endpoint.At(r.Room).Call, a.Shell.ShowCommandResult)
 		}
 	}
-	dialog.WithFooter(widget.NewButton(i18n.T("join_room.decline"), widget.ButtonTinted, answer(protocol.DeclineRoomRequest)).WithDoubleTapGuard(),
-		widget.NewButton(i18n.T("join_room.accept"), widget.ButtonFilled, answer(protocol.AcceptRoomRequest)).WithDoubleTapGuard())
+	dialog.WithFooter(
+		widget.NewButton(i18n.T("join_room.decline"), widget.ButtonTinted, answer(protocol.DeclineRoomRequest)).WithDoubleTapGuard(),
+		widget.NewButton(i18n.T("join_room.accept"), widget.ButtonFilled, answer(protocol.AcceptRoomRequest)).WithDoubleTapGuard(),
+	)
 	dialog.ShowOn(a.Shell.Window.Canvas())
 }
 
@@ -133,19 +135,30 @@ func openInvitation(a *Area, r inbox.Row) {
 
 // Inbox returns what waits for the user, except the steps for which this program has no screen.
 func (a *Area) Inbox(meetings agenda.MeetingsView) []inbox.Row {
-	rows := inbox.Build(inbox.Sources{Meetings: meetings, Updates: a.Agenda.Updates(), Polls: a.Polls.Register().Rows,
-		Submissions: a.requestedSubmissions(), Tasks: a.Tasks.Board(), Official: a.Official.Inbox(), Unread: a.Official.Unread(),
-		Refused: a.Drafts.RefusedTexts()})
+	rows := inbox.Build(inbox.Sources{
+		Meetings:    meetings,
+		Updates:     a.Agenda.Updates(),
+		Polls:       a.Polls.Register().Rows,
+		Submissions: a.requestedSubmissions(),
+		Tasks:       a.Tasks.Board(),
+		Official:    a.Official.Inbox(),
+		Unread:      a.Official.Unread(),
+		Refused:     a.Drafts.RefusedTexts(),
+	})
 	return slices.DeleteFunc(rows, func(r inbox.Row) bool {
-		return (r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert || r.Kind == inbox.SetUpOffice) && a.OpenAdministration == nil ||
+		return (r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert || r.Kind == inbox.SetUpOffice) &&
+			a.OpenAdministration == nil ||
 			r.Kind == inbox.ApproveExport && a.OpenExportRequests == nil
 	})
 }
 
 func (a *Area) inboxCards(rows []inbox.Row, today time.Time) (out []fyne.CanvasObject) {
 	if len(rows) == 0 {
-		return append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("inbox.none"),
-			Subtitle: i18n.T("inbox.none_help")}, nil))
+		return append(out, widget.NewCard(widget.CardData{
+			Badge:    widget.Badge{ShowsCheckMark: true},
+			Title:    i18n.T("inbox.none"),
+			Subtitle: i18n.T("inbox.none_help"),
+		}, nil))
 	}
 	for _, r := range rows {
 		kind := inboxKinds[r.Kind]

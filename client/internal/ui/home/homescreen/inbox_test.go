@@ -47,24 +47,39 @@ func taskCase(title string, open tasks.TaskRow, finish func(*tasks.TaskRow)) inb
 func officialCase(title string, step official.Step) inboxCase {
 	return inboxCase{title, "*officialscreen.officialPage", func(f *screentest.Fake, waits bool) {
 		target := officialdocs.Target{Meeting: "m", Ref: meeting.OfficialRef{Type: official.Minutes}}
-		f.Official.Entries = []officialdocs.InboxEntry{{Row: officialdocs.Row{Target: target, Step: either(waits, step, official.StepWait)}}}
+		f.Official.Entries = []officialdocs.InboxEntry{
+			{Row: officialdocs.Row{Target: target, Step: either(waits, step, official.StepWait)}},
+		}
 	}}
 }
 
 func unreadCase(title, opens string, count int) inboxCase {
 	return inboxCase{title, opens, func(f *screentest.Fake, waits bool) {
 		target := officialdocs.Target{Meeting: "m", Ref: meeting.OfficialRef{Type: official.Minutes}}
-		f.Official.UnreadEntries = slices.Repeat([]officialdocs.InboxEntry{{Row: officialdocs.Row{Target: target}}}, either(waits, count, 0))
+		f.Official.UnreadEntries = slices.Repeat(
+			[]officialdocs.InboxEntry{{Row: officialdocs.Row{Target: target}}},
+			either(waits, count, 0),
+		)
 	}}
 }
 
 func pollCase(title string, stage meeting.ConsultationStage, role meeting.Role) inboxCase {
-	return inboxCase{title, either(stage == meeting.StageReturned, "*shell.ConsoleView", "*consultationscreen.page"), func(f *screentest.Fake, waits bool) {
-		status := either(waits, protocol.ConsultationStatus{Stage: string(stage), Answer: protocol.AnswerAwaited},
-			protocol.ConsultationStatus{Stage: string(meeting.StageOpen), Answer: protocol.AnswerGiven})
-		f.Consultation.List = []protocol.MeetingSummary{{ID: "p", Title: "X", Purpose: string(meeting.ForOpinions),
-			Ends: screentest.SampleMeetingTime, Roles: []string{string(role)}, Consultation: status}}
-	}}
+	return inboxCase{
+		title,
+		either(stage == meeting.StageReturned, "*shell.ConsoleView", "*consultationscreen.page"),
+		func(f *screentest.Fake, waits bool) {
+			status := either(waits, protocol.ConsultationStatus{Stage: string(stage), Answer: protocol.AnswerAwaited},
+				protocol.ConsultationStatus{Stage: string(meeting.StageOpen), Answer: protocol.AnswerGiven})
+			f.Consultation.List = []protocol.MeetingSummary{{
+				ID:           "p",
+				Title:        "X",
+				Purpose:      string(meeting.ForOpinions),
+				Ends:         screentest.SampleMeetingTime,
+				Roles:        []string{string(role)},
+				Consultation: status,
+			}}
+		},
+	}
 }
 
 func updateCase(title, opens string, e agenda.ReadingListEntry) inboxCase {
@@ -78,10 +93,17 @@ func takeTaskStep(r *tasks.TaskRow) { r.NeedsAction = false }
 
 var inboxCases = []inboxCase{
 	{"Xác nhận dự họp: Phiên họp chuyên đề", "dialog", func(f *screentest.Fake, waits bool) {
-		f.MeetingsView.Upcoming[0].Invitation = agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: either(waits, "", meeting.Coming)}}
+		f.MeetingsView.Upcoming[0].Invitation = agenda.InvitationStatus{
+			CanAnswer: true,
+			Answer:    meeting.RSVP{Reply: either(waits, "", meeting.Coming)},
+		}
 	}},
 	{"Cho ý kiến: Y", "ballot", func(f *screentest.Fake, waits bool) {
-		f.MeetingsView.Upcoming[0].PendingOpinions = either(waits, []agenda.ItemVote{{VoteRef: agenda.VoteRef{Item: "i2", Vote: "v"}, Question: "Y"}}, nil)
+		f.MeetingsView.Upcoming[0].PendingOpinions = either(
+			waits,
+			[]agenda.ItemVote{{VoteRef: agenda.VoteRef{Item: "i2", Vote: "v"}, Question: "Y"}},
+			nil,
+		)
 	}},
 	{"Cử người dự", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) { f.MeetingsView.UnitInvitations = either(waits, 2, 0) }},
 	{"Nộp tài liệu: Đề án", "*homescreen.submissionPage", func(f *screentest.Fake, waits bool) {
@@ -110,7 +132,11 @@ var inboxCases = []inboxCase{
 	{"Nội dung không được ghi nhận: Sửa số liệu", "dialog", func(f *screentest.Fake, waits bool) {
 		f.Refused = either(waits, []drafts.RefusedText{{Code: string(meeting.BadState), Text: "Sửa số liệu\nở mục 2"}}, nil)
 	}},
-	{"Máy chủ đã được khôi phục", "dialog", func(f *screentest.Fake, waits bool) { f.MeetingsView.Status.ResentNotes = either(waits, 2, 0) }},
+	{
+		"Máy chủ đã được khôi phục",
+		"dialog",
+		func(f *screentest.Fake, waits bool) { f.MeetingsView.Status.ResentNotes = either(waits, 2, 0) },
+	},
 	unreadCase("Xem văn bản mới ban hành: Biên bản", "*officialscreen.officialPage", 1),
 	unreadCase("Xem văn bản mới ban hành: 3 văn bản", "*officialscreen.registerPage", 3),
 	pollCase("Cho ý kiến: X", meeting.StageOpen, ""),
@@ -120,7 +146,11 @@ var inboxCases = []inboxCase{
 	updateCase("Xem bản mới: Tờ trình", "*readerscreen.Page",
 		agenda.ReadingListEntry{Kind: agenda.UpdateKindVersion, Item: "i2", Document: screentest.SampleDocuments("i2")[0]}),
 	taskCase("Nhận nhiệm vụ: X", tasks.TaskRow{NeedsAction: true, IsAssignee: true, Task: task.Task{State: task.Open}}, takeTaskStep),
-	taskCase("Xác nhận kết quả: X", tasks.TaskRow{NeedsAction: true, IsApprover: true, Task: task.Task{State: task.Submitted}}, takeTaskStep),
+	taskCase(
+		"Xác nhận kết quả: X",
+		tasks.TaskRow{NeedsAction: true, IsApprover: true, Task: task.Task{State: task.Submitted}},
+		takeTaskStep,
+	),
 	taskCase("Xử lý nhiệm vụ: X", tasks.TaskRow{NeedsAction: true, CanTakeOver: true}, takeTaskStep),
 	taskCase("Báo cáo tiến độ: X", tasks.TaskRow{Overdue: true, IsAssignee: true, Task: task.Task{State: task.Accepted, Due: "2026-11-20"}},
 		func(r *tasks.TaskRow) {

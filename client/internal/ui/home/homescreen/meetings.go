@@ -34,8 +34,13 @@ const (
 // OpenMeetings shows the list and the calendar of the user's meetings.
 func (a *Area) OpenMeetings() {
 	open := func(id string) { a.openMeeting(a.findMeeting(id)) }
-	a.Shell.Push(&meetingsPage{Area: a, maxPast: pastMeetingsPageSize, scroll: pane.NewScroll(), register: a.Shell.NewRegister(i18n.T("meetings.title"), open),
-		calendar: meetinglist.Calendar{OnOpen: open, OnChange: a.Shell.Redraw}})
+	a.Shell.Push(&meetingsPage{
+		Area:     a,
+		maxPast:  pastMeetingsPageSize,
+		scroll:   pane.NewScroll(),
+		register: a.Shell.NewRegister(i18n.T("meetings.title"), open),
+		calendar: meetinglist.Calendar{OnOpen: open, OnChange: a.Shell.Redraw},
+	})
 }
 
 type meetingsPage struct {
@@ -64,9 +69,16 @@ func (v *meetingsPage) Model() any {
 }
 
 func (v *meetingsPage) Draw() fyne.CanvasObject {
-	h := widget.PageHeader{Title: v.Title(), SelectedTab: v.tab,
-		Tabs:  []string{i18n.T("schedule.list"), i18n.T("schedule.week"), i18n.T("schedule.month")},
-		OnTab: func(i int) { v.tab = i; v.scroll.ScrollToTop(); v.Shell.Redraw() }}
+	h := widget.PageHeader{
+		Title:       v.Title(),
+		SelectedTab: v.tab,
+		Tabs:        []string{i18n.T("schedule.list"), i18n.T("schedule.week"), i18n.T("schedule.month")},
+		OnTab: func(i int) {
+			v.tab = i
+			v.scroll.ScrollToTop()
+			v.Shell.Redraw()
+		},
+	}
 	if len(v.submissions) > 0 {
 		h.Tabs = append(h.Tabs, i18n.T("submission.title"))
 	}
@@ -155,8 +167,13 @@ func (a *Area) emptyState(v agenda.MeetingsView, firstStep *widget.Button) fyne.
 
 func (a *Area) meetingCards(rows ...agenda.MeetingRow) (out []fyne.CanvasObject) {
 	for _, m := range rows {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Chips: a.stateChips(m), ShowChevron: true,
-			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place)}
+		data := widget.CardData{
+			Badge:       widget.Badge{Icon: icons.Calendar},
+			Title:       m.Title,
+			Chips:       a.stateChips(m),
+			ShowChevron: true,
+			Subtitle:    display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place),
+		}
 		for _, role := range m.Roles {
 			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T(roleTranslationKey(role)))
 		}

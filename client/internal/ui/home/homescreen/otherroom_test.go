@@ -24,10 +24,32 @@ func fakeWithTwoRooms() *screentest.Fake {
 	f.MeetingsView.Past = nil
 	f.MeetingsView.CanCreate = false
 	f.MeetingsView.Upcoming = []agenda.MeetingRow{
-		{ID: "n", Title: "Phiên họp chuyên đề về chuyển đổi số", Place: "Phòng họp A", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(time.Hour), Ends: screentest.SampleMeetingTime.Add(3 * time.Hour), StartsToday: true},
-		{ID: "w", Title: "Họp giao ban tuần 48", Place: "Hội trường tầng 2, UBND phường Đông Sơn", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(5 * time.Hour), Ends: screentest.SampleMeetingTime.Add(7 * time.Hour), StartsToday: true,
-			Roles: []meeting.Role{meeting.Guest}, OtherRoom: sampleOtherRoom},
-		{ID: "x", Title: "Phiên họp thường kỳ tháng 12", Phase: meeting.Published, Starts: screentest.SampleMeetingTime.Add(15 * 24 * time.Hour)},
+		{
+			ID:          "n",
+			Title:       "Phiên họp chuyên đề về chuyển đổi số",
+			Place:       "Phòng họp A",
+			Phase:       meeting.Published,
+			Starts:      screentest.SampleMeetingTime.Add(time.Hour),
+			Ends:        screentest.SampleMeetingTime.Add(3 * time.Hour),
+			StartsToday: true,
+		},
+		{
+			ID:          "w",
+			Title:       "Họp giao ban tuần 48",
+			Place:       "Hội trường tầng 2, UBND phường Đông Sơn",
+			Phase:       meeting.Published,
+			Starts:      screentest.SampleMeetingTime.Add(5 * time.Hour),
+			Ends:        screentest.SampleMeetingTime.Add(7 * time.Hour),
+			StartsToday: true,
+			Roles:       []meeting.Role{meeting.Guest},
+			OtherRoom:   sampleOtherRoom,
+		},
+		{
+			ID:     "x",
+			Title:  "Phiên họp thường kỳ tháng 12",
+			Phase:  meeting.Published,
+			Starts: screentest.SampleMeetingTime.Add(15 * 24 * time.Hour),
+		},
 	}
 	return f
 }

@@ -50,6 +50,10 @@ func showRestoreReport(a *Area, _ inbox.Row) {
 	if status.MoreLostCount > 0 {
 		text = append(text, i18n.N("restored.more", status.MoreLostCount))
 	}
-	a.Shell.Confirm(widget.Confirmation{Title: i18n.T("restored.server"), HelpText: i18n.Join("\n", text...),
-		YesLabel: i18n.T("restored.understood"), NoLabel: i18n.T("alone.later")}, a.Agenda.DismissRestoreReport)
+	a.Shell.Confirm(widget.Confirmation{
+		Title:    i18n.T("restored.server"),
+		HelpText: i18n.Join("\n", text...),
+		YesLabel: i18n.T("restored.understood"),
+		NoLabel:  i18n.T("alone.later"),
+	}, a.Agenda.DismissRestoreReport)
 }

@@ -120,7 +120,10 @@ func (f *searchPage) buildTasks() []fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for i, r := range f.tasks {
 		if i == shownAtFirst && !f.showsAllTasks {
-			showAll := func() { f.showsAllTasks = true; f.Shell.Redraw() }
+			showAll := func() {
+				f.showsAllTasks = true
+				f.Shell.Redraw()
+			}
 			rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(f.tasks))}, showAll))
 			break
 		}
@@ -208,11 +211,13 @@ func filterChoices(past []agenda.MeetingRow, filter reader.MeetingFilter, set fu
 	if len(kinds) > 1 {
 		all := slices.SortedStableFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
 		all = all[:min(len(all), maxFilterChoices)]
-		out = append(out, input.NewChoice(append([]string{i18n.T("search_meetings.any_kind")}, all...), slices.Index(all, filter.Kind)+1, func(i int) {
-			in := filter
-			in.Kind = append([]string{""}, all...)[i]
-			set(in)
-		}))
+		out = append(out,
+			input.NewChoice(append([]string{i18n.T("search_meetings.any_kind")}, all...), slices.Index(all, filter.Kind)+1, func(i int) {
+				in := filter
+				in.Kind = append([]string{""}, all...)[i]
+				set(in)
+			}),
+		)
 	}
 	return out
 }
@@ -248,27 +253,42 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 			rows = append(rows, widget.NewExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.openHit(m, p) }))
 		}
 		if m.Pages > pages && !m.External {
-			rows = append(rows, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("search_meetings.pages", m.Pages), widget.ButtonTinted, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
+			rows = append(rows, widget.NewWrappingRow(
+				theme.Gap,
+				widget.NewButton(i18n.N("search_meetings.pages", m.Pages), widget.ButtonTinted, func() {
+					f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase)
+				}),
+			))
 		}
 		if len(rows) > 0 {
 			out = append(out, widget.Column(0, rows...))
 		}
 	}
 	if v.HasMore && !v.IsSearching {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, f.Search.FindMoreMeetings)))
+		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(
+			i18n.T("search_meetings.more"),
+			widget.ButtonTinted,
+			f.Search.FindMoreMeetings,
+		)))
 	}
 	return out
 }
 
 // isDestination reports whether a match only repeats a document that was found by its number.
 func (f *searchPage) isDestination(m protocol.MeetingMatch) bool {
-	return slices.ContainsFunc(f.destinations, func(d destination) bool { return d.meetingID == m.Meeting.ID }) && len(m.Hits) == 1 && m.Hits[0].Official != ""
+	return slices.ContainsFunc(f.destinations, func(d destination) bool { return d.meetingID == m.Meeting.ID }) &&
+		len(m.Hits) == 1 &&
+		m.Hits[0].Official != ""
 }
 
 // matchCard returns the row of the meeting, poll or shelf above its hits.
 func (f *searchPage) matchCard(m protocol.MeetingMatch) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Meeting.Title, ShowChevron: !m.External,
-		Subtitle: display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place)}
+	data := widget.CardData{
+		Badge:       widget.Badge{Icon: icons.Calendar},
+		Title:       m.Meeting.Title,
+		ShowChevron: !m.External,
+		Subtitle:    display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place),
+	}
 	switch {
 	case m.External:
 		return widget.NewCard(data, nil)
@@ -343,7 +363,11 @@ func (v *organizationUnitPicker) Draw() fyne.CanvasObject {
 	for _, unit := range v.units {
 		objects = append(objects, v.row(unit, unit))
 	}
-	return widget.NewTopMiddleBottomLayout(v.page.Shell.Header(widget.PageHeader{Title: i18n.T("search_meetings.unit")}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(
+		v.page.Shell.Header(widget.PageHeader{Title: i18n.T("search_meetings.unit")}),
+		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...),
+		nil,
+	)
 }
 
 func (v *organizationUnitPicker) row(caption, unit string) fyne.CanvasObject {

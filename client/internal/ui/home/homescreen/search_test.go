@@ -66,7 +66,9 @@ func TestMeetingSearchByUnit(t *testing.T) {
 	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
 	s.Tap(i18n.T("search_meetings.any_unit"))
 	s.Tap("Sở Xây dựng")
-	if !s.HasRecordedCommand(`find "" in 0 "Sở Xây dựng"`) || !s.ShowsText(i18n.T("search_meetings.none")) || s.ShowsText(i18n.T("search_meetings.help")) {
+	if !s.HasRecordedCommand(`find "" in 0 "Sở Xây dựng"`) ||
+		!s.ShowsText(i18n.T("search_meetings.none")) ||
+		s.ShowsText(i18n.T("search_meetings.help")) {
 		t.Fatalf("commands: %v", f.RecordedCommands)
 	}
 	s.Tap("Sở Xây dựng")
@@ -86,10 +88,20 @@ func TestMonthLabel(t *testing.T) {
 
 func TestSearchOpensTasksPollsAndReceivedDocuments(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.TaskBoard.AssignedToUser = []tasks.TaskRow{{Task: task.Task{ID: "a", Description: "Rà soát quỹ đất"}}, {Task: task.Task{ID: "b", Description: "Lập dự toán"}}}
+	f.TaskBoard.AssignedToUser = []tasks.TaskRow{
+		{Task: task.Task{ID: "a", Description: "Rà soát quỹ đất"}},
+		{Task: task.Task{ID: "b", Description: "Lập dự toán"}},
+	}
 	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "quy dat", Meetings: []protocol.MeetingMatch{
-		{Meeting: protocol.MeetingSummary{ID: "p", Purpose: string(meeting.ForOpinions)}, Hits: []protocol.MeetingHit{{In: protocol.HitInPoll}}},
-		{Meeting: protocol.MeetingSummary{ID: "x"}, External: true, Hits: []protocol.MeetingHit{{In: protocol.HitInOfficial, Official: official.Minutes}}},
+		{
+			Meeting: protocol.MeetingSummary{ID: "p", Purpose: string(meeting.ForOpinions)},
+			Hits:    []protocol.MeetingHit{{In: protocol.HitInPoll}},
+		},
+		{
+			Meeting:  protocol.MeetingSummary{ID: "x"},
+			External: true,
+			Hits:     []protocol.MeetingHit{{In: protocol.HitInOfficial, Official: official.Minutes}},
+		},
 	}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openSearch(s)
@@ -151,7 +163,16 @@ func TestCtrlKGoesAnywhere(t *testing.T) {
 }
 
 func TestIssuedDocumentIsFoundByItsNumber(t *testing.T) {
-	for phrase, want := range map[string]bool{"7": true, "07/tb": true, "Số 7/TB-UBND": true, "số: 07 / tb": true, "70": false, "7/BB": false, "0": false, "": false} {
+	for phrase, want := range map[string]bool{
+		"7":            true,
+		"07/tb":        true,
+		"Số 7/TB-UBND": true,
+		"số: 07 / tb":  true,
+		"70":           false,
+		"7/BB":         false,
+		"0":            false,
+		"":             false,
+	} {
 		if got := hasNumber("07/TB-UBND", phrase); got != want || hasNumber("", phrase) {
 			t.Errorf("%q: %t, want %t", phrase, got, want)
 		}

@@ -47,13 +47,34 @@ func screenCases() []screentest.Case {
 		}, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"finding-vi", screentest.FakeWithSearchResults, screentest.VietnameseOptions(1), screentest.TabletSize, openSearch},
 		{"finding-vi-200", screentest.FakeWithSearchResults, screentest.VietnameseOptions(2), screentest.TabletSize, openSearch},
-		{"finding-en-phone-dark", screentest.FakeWithSearchResults, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openSearch},
-		{"finding-units-vi-phone", screentest.FakeWithManyMeetings, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) { openSearch(s); s.Tap(i18n.T("search_meetings.any_unit")) }},
+		{
+			"finding-en-phone-dark",
+			screentest.FakeWithSearchResults,
+			screentest.EnglishOptions(theme.Dark),
+			screentest.PhoneSize,
+			openSearch,
+		},
+		{
+			"finding-units-vi-phone",
+			screentest.FakeWithManyMeetings,
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			func(s *screentest.Harness) {
+				openSearch(s)
+				s.Tap(i18n.T("search_meetings.any_unit"))
+			},
+		},
 		{"takeover-vi", fakeWithColleagueMeetings, screentest.VietnameseOptions(1), screentest.TabletSize, openTakeover},
-		{"takeover-ask-en-phone", fakeWithColleagueMeetings, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, func(s *screentest.Harness) {
-			openTakeover(s)
-			s.Tap("Giao ban tuần")
-		}},
+		{
+			"takeover-ask-en-phone",
+			fakeWithColleagueMeetings,
+			screentest.EnglishOptions(theme.Light),
+			screentest.PhoneSize,
+			func(s *screentest.Harness) {
+				openTakeover(s)
+				s.Tap("Giao ban tuần")
+			},
+		},
 		{"handin-vi", screentest.FakeWithSubmissions, screentest.VietnameseOptions(1), screentest.TabletSize, openFirstRow},
 		{"handin-vi-phone", screentest.FakeWithSubmissions, screentest.VietnameseOptions(1), screentest.PhoneSize, openFirstRow},
 		{"handin-vi-200", screentest.FakeWithSubmissions, screentest.VietnameseOptions(2), screentest.TabletSize, openFirstRow},
@@ -62,12 +83,27 @@ func screenCases() []screentest.Case {
 		{"meetings-restored-en-phone", setBack, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
 		{"meetings-news-vi", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 		{"meetings-news-en-phone", screentest.FakeWithNewDocuments, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
-		{"errands-vi-200", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(2), screentest.TabletSize, func(s *screentest.Harness) {
-			areaUnderTest(s).openInbox()
-		}},
+		{
+			"errands-vi-200",
+			screentest.FakeWithNewDocuments,
+			screentest.VietnameseOptions(2),
+			screentest.TabletSize,
+			func(s *screentest.Harness) {
+				areaUnderTest(s).openInbox()
+			},
+		},
 		{"meetings-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, nil},
-		{"meetings-invited-en-phone", screentest.FakeBeforeMeeting(unsaid), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
-		{"handin-read-phone", fakeWithSubmittedPages, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) { openFirstRow(s); s.TapIcon(i18n.T("submission.read")) }},
+		{
+			"meetings-invited-en-phone",
+			screentest.FakeBeforeMeeting(unsaid),
+			screentest.EnglishOptions(theme.Dark),
+			screentest.PhoneSize,
+			nil,
+		},
+		{"handin-read-phone", fakeWithSubmittedPages, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
+			openFirstRow(s)
+			s.TapIcon(i18n.T("submission.read"))
+		}},
 	}
 }
 

@@ -36,8 +36,12 @@ func (a *Area) requestedSubmissions() []desk.SubmissionDueRow {
 
 func (a *Area) submissionCards(requests []desk.SubmissionDueRow) (out []fyne.CanvasObject) {
 	for _, r := range requests {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.Upload, ShowsCheckMark: !r.Awaited}, Title: r.Title, ShowChevron: true,
-			Subtitle: display.JoinWithDots(r.MeetingTitle, i18n.T("submission.due", display.FormatDueDate(r.Due)))}
+		data := widget.CardData{
+			Badge:       widget.Badge{Icon: icons.Upload, ShowsCheckMark: !r.Awaited},
+			Title:       r.Title,
+			ShowChevron: true,
+			Subtitle:    display.JoinWithDots(r.MeetingTitle, i18n.T("submission.due", display.FormatDueDate(r.Due))),
+		}
 		out = append(out, widget.NewCard(data, func() { a.openSubmission(r.Meeting, r.Item) }))
 	}
 	return out
@@ -93,9 +97,18 @@ func (a *Area) submissionPanel(request desk.SubmissionDueRow) fyne.CanvasObject 
 	}
 	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleCardTitle), widget.NewText(of, widget.StyleSecondary)}
 	if request.Overdue {
-		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("submission.late", display.FormatDueDate(request.Due)), widget.ChipNegative).WithIcon(icons.TriangleAlert)))
+		objects = append(objects, widget.NewWrappingRow(
+			8,
+			widget.NewChip(i18n.T("submission.late", display.FormatDueDate(request.Due)), widget.ChipNegative).
+				WithIcon(icons.TriangleAlert),
+		))
 	} else if request.Awaited {
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.Clock, theme.SecondaryTextColor, 22), widget.NewText(i18n.T("submission.due", display.FormatDueDate(request.Due)), widget.StyleBody)))
+		objects = append(objects, widget.Row(
+			10,
+			1,
+			widget.NewIcon(icons.Clock, theme.SecondaryTextColor, 22),
+			widget.NewText(i18n.T("submission.due", display.FormatDueDate(request.Due)), widget.StyleBody),
+		))
 	}
 	if request.Awaited && !request.Reminded.IsZero() {
 		objects = append(objects, widget.NewText(i18n.T("submission.reminded"), widget.StyleBody))

@@ -18,7 +18,9 @@ func fakeWithUpload() *screentest.Fake {
 	f.Submissions[0].Overdue = false
 	f.Submissions[0].Reminded = time.Time{}
 	f.Submissions[0].Submissions = nil
-	f.Submissions[0].Uploads = []desk.Upload{{ID: "u", Item: "i4", Name: "Đề án.docx", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending}}
+	f.Submissions[0].Uploads = []desk.Upload{
+		{ID: "u", Item: "i4", Name: "Đề án.docx", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending},
+	}
 	f.Submissions = f.Submissions[:1]
 	return f
 }
@@ -44,7 +46,11 @@ func TestSubmitAndWithdrawFiles(t *testing.T) {
 	if !s.TapIcon(i18n.T("submission.take_back")) {
 		t.Error("a pending submission cannot be withdrawn")
 	}
-	for _, want := range []string{"hand in Đề án.docx for i4 of x", "hand in Phụ lục.pdf for i4 of x", "POST /v1/meetings/x/commands WithdrawSubmission{Item:i5 Submission:h2}"} {
+	for _, want := range []string{
+		"hand in Đề án.docx for i4 of x",
+		"hand in Phụ lục.pdf for i4 of x",
+		"POST /v1/meetings/x/commands WithdrawSubmission{Item:i5 Submission:h2}",
+	} {
 		if !slices.Contains(s.Fake.RecordedCommands, want) {
 			t.Errorf("%q is missing in %q", want, s.Fake.RecordedCommands)
 		}

@@ -47,8 +47,16 @@ func (v *takeoverPage) Draw() fyne.CanvasObject {
 	top := v.Shell.Header(widget.PageHeader{Title: i18n.T("takeover.title")})
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("takeover.help"), widget.StyleSecondary)}
 	for _, m := range v.candidateMeetings {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title,
-			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, time.Time{}), i18n.T(m.PhaseTranslationKey), i18n.T("takeover.kept_by", strings.Join(m.SecretaryNames, ", "))), ShowChevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{
+			Badge: widget.Badge{Icon: icons.Calendar},
+			Title: m.Title,
+			Subtitle: display.JoinWithDots(
+				display.FormatSchedule(m.Starts, time.Time{}),
+				i18n.T(m.PhaseTranslationKey),
+				i18n.T("takeover.kept_by", strings.Join(m.SecretaryNames, ", ")),
+			),
+			ShowChevron: true,
+		},
 			func() { v.confirmTakeover(m) }))
 	}
 	if len(v.candidateMeetings) == 0 {
@@ -62,7 +70,9 @@ func buildMeetingTakenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.TakenOver.Name == "" {
 		return nil
 	}
-	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, datefmt.Date(m.TakenOver.At.Local())), widget.ChipNeutral)}
+	return []*widget.Chip{
+		widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, datefmt.Date(m.TakenOver.At.Local())), widget.ChipNeutral),
+	}
 }
 
 func (v *takeoverPage) confirmTakeover(m desk.MeetingToTakeOver) {
@@ -73,7 +83,12 @@ func (v *takeoverPage) confirmTakeover(m desk.MeetingToTakeOver) {
 	if m.IsUnitDraft {
 		help = i18n.T("takeover.unit_draft")
 	}
-	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), HelpText: help, YesLabel: i18n.T("takeover.yes"), NoLabel: i18n.T("common.cancel")}, func() {
+	v.Shell.Confirm(widget.Confirmation{
+		Title:    i18n.T("takeover.ask", m.Title),
+		HelpText: help,
+		YesLabel: i18n.T("takeover.yes"),
+		NoLabel:  i18n.T("common.cancel"),
+	}, func() {
 		v.requestPending = true
 		v.Shell.Host.Send(session.Command(m.ID, meeting.TakeOver{}), func(err error) { v.showTakeoverResult(m, err) })
 	})

@@ -15,8 +15,20 @@ import (
 func fakeWithColleagueMeetings() *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.MeetingsToTakeOver = []desk.MeetingToTakeOver{
-		{ID: "x", Title: "Họp chuyên đề về phòng chống thiên tai", PhaseTranslationKey: "meetings.draft", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 2), SecretaryNames: []string{"Vũ Thu Hà"}},
-		{ID: "y", Title: "Giao ban tuần", PhaseTranslationKey: "meetings.published", Starts: screentest.SampleMeetingTime.AddDate(0, 0, 7), SecretaryNames: []string{"Vũ Thu Hà", "Trần Văn Bình"}},
+		{
+			ID:                  "x",
+			Title:               "Họp chuyên đề về phòng chống thiên tai",
+			PhaseTranslationKey: "meetings.draft",
+			Starts:              screentest.SampleMeetingTime.AddDate(0, 0, 2),
+			SecretaryNames:      []string{"Vũ Thu Hà"},
+		},
+		{
+			ID:                  "y",
+			Title:               "Giao ban tuần",
+			PhaseTranslationKey: "meetings.published",
+			Starts:              screentest.SampleMeetingTime.AddDate(0, 0, 7),
+			SecretaryNames:      []string{"Vũ Thu Hà", "Trần Văn Bình"},
+		},
 	}
 	return f
 }

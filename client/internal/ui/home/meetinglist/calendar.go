@@ -62,7 +62,14 @@ func newCalendar(p period, today time.Time, meetings []agenda.MeetingRow, onOpen
 			number = i18n.JoinWithDots(number, i18n.T("schedule.today"))
 			fullDate = i18n.JoinWithDots(fullDate, i18n.T("schedule.today"))
 		}
-		d := calendarDay{date: date, isToday: date.Equal(today), box: render.NewRect(), number: widget.NewText(number, style), fullDate: widget.NewText(fullDate, style), entries: widget.Column(dayPadding)}
+		d := calendarDay{
+			date:     date,
+			isToday:  date.Equal(today),
+			box:      render.NewRect(),
+			number:   widget.NewText(number, style),
+			fullDate: widget.NewText(fullDate, style),
+			entries:  widget.Column(dayPadding),
+		}
 		for _, m := range meetingsOn(date, meetings) {
 			d.entries.Objects = append(d.entries.Objects, newEntry(m, date, p.isWeek, func() { onOpen(m.ID) }))
 		}

@@ -47,10 +47,14 @@ func (l *List) Model(now time.Time) any { return []any{l.view, l.calendar.day, s
 // Build returns the view switch and the meetings, for a column as wide as the window. The table keeps the order of
 // meetings. Times are shown in the device's time zone.
 func (l *List) Build(meetings []agenda.MeetingRow, now time.Time) []fyne.CanvasObject {
-	views := input.NewChoice([]string{i18n.T("schedule.list"), i18n.T("schedule.week"), i18n.T("schedule.month")}, int(l.view), func(i int) {
-		l.view = view(i)
-		l.onChange()
-	})
+	views := input.NewChoice(
+		[]string{i18n.T("schedule.list"), i18n.T("schedule.week"), i18n.T("schedule.month")},
+		int(l.view),
+		func(i int) {
+			l.view = view(i)
+			l.onChange()
+		},
+	)
 	if l.view == tableView {
 		columns, rows := Table(meetings)
 		l.table.SetColumns(columns...)
@@ -111,11 +115,18 @@ func Table(meetings []agenda.MeetingRow) ([]table.Column, []table.Row) {
 			when.Color = theme.SecondaryTextColor
 		}
 		kind := map[meeting.Phase]widget.ChipKind{meeting.Published: widget.ChipAccent, meeting.Open: widget.ChipPositive}[m.Phase]
-		rows[i] = table.Row{ID: m.ID, Cells: []table.Cell{{Text: m.Title}, when, {Text: m.Kind}, {Text: m.Place}, table.ChipCell(i18n.T(m.PhaseKey), kind)}}
+		rows[i] = table.Row{
+			ID:    m.ID,
+			Cells: []table.Cell{{Text: m.Title}, when, {Text: m.Kind}, {Text: m.Place}, table.ChipCell(i18n.T(m.PhaseKey), kind)},
+		}
 	}
-	return []table.Column{{Title: i18n.T("schedule.meeting"), Width: 180, Stretch: 5}, {Title: i18n.T("schedule.time"), Width: 315},
-		{Title: i18n.T("desk.kind"), Width: 130, Stretch: 1, IsFilter: true, WideOnly: true}, {Title: i18n.T("schedule.place"), Width: 120, Stretch: 1},
-		{Title: i18n.T("schedule.state"), Width: 180, IsFilter: true}}, rows
+	return []table.Column{
+		{Title: i18n.T("schedule.meeting"), Width: 180, Stretch: 5},
+		{Title: i18n.T("schedule.time"), Width: 315},
+		{Title: i18n.T("desk.kind"), Width: 130, Stretch: 1, IsFilter: true, WideOnly: true},
+		{Title: i18n.T("schedule.place"), Width: 120, Stretch: 1},
+		{Title: i18n.T("schedule.state"), Width: 180, IsFilter: true},
+	}, rows
 }
 
 func phaseColors(phase meeting.Phase) (text, background fyne.ThemeColorName) {

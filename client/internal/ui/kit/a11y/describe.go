@@ -23,9 +23,17 @@ type pressable interface {
 
 // iconNameKeys holds the translation keys that name a button without a label.
 var iconNameKeys = map[icons.Name]string{
-	icons.Bookmark: "reader.bookmarks", icons.Check: "common.done", icons.ChevronLeft: "a11y.previous", icons.ChevronRight: "a11y.next",
-	icons.Delete: "common.delete", icons.Ellipsis: "common.more_actions", icons.FileText: "reader.original_page", icons.RefreshCw: "a11y.switch",
-	icons.X: "common.close", icons.ZoomIn: "a11y.larger", icons.ZoomOut: "a11y.smaller",
+	icons.Bookmark:     "reader.bookmarks",
+	icons.Check:        "common.done",
+	icons.ChevronLeft:  "a11y.previous",
+	icons.ChevronRight: "a11y.next",
+	icons.Delete:       "common.delete",
+	icons.Ellipsis:     "common.more_actions",
+	icons.FileText:     "reader.original_page",
+	icons.RefreshCw:    "a11y.switch",
+	icons.X:            "common.close",
+	icons.ZoomIn:       "a11y.larger",
+	icons.ZoomOut:      "a11y.smaller",
 }
 
 // headingLevels starts at 2, because level 1 is the title of the screen.

@@ -97,7 +97,8 @@ func (m *Mirror) Update() {
 	previous := m.nodes
 	m.nodes = flatten(nil, roots)
 	m.assignIDs(previous)
-	if len(previous) > 0 && screen.ID == m.screenID && previous[0].Name != title.Name { // for example, the presenter opened another document
+	if len(previous) > 0 && screen.ID == m.screenID && previous[0].Name != title.Name {
+		// for example, the presenter opened another document
 		m.announcements = append(m.announcements, title.Name)
 	}
 	tree := Tree{Language: i18n.T("language.code"), Nodes: roots, Announcements: m.takeAnnouncements(b.statuses)}

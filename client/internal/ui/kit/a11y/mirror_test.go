@@ -52,14 +52,42 @@ func TestRolesNamesAndStatesInReadingOrder(t *testing.T) {
 		disabled := button("Disabled", nil)
 		hidden.Hide()
 		disabled.Disable()
-		card := widget.CardData{Badge: widget.Badge{Text: "2"}, Title: "Item", Subtitle: "Reporter", Chips: []*widget.Chip{widget.NewChip("Running", widget.ChipAccent)}}
-		middle := widget.NewScroll(widget.Column(0, hidden, disabled, widget.NewCard(card, func() {}),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "NA"}, Title: "Name"}, nil), input.NewChoice([]string{"Light", "Dark"}, 1, nil),
-			widget.NewIconButton(icons.Pencil, "Write", nil).IconOnly(), widget.NewIconButton(icons.X, "", nil), widget.NewChip("Offline", widget.ChipOffline).IconOnly()))
-		return widget.NewTopMiddleBottomLayout(widget.NewText("Top", widget.StyleHeading), middle, widget.NewText("Bottom", widget.StyleBody))
+		card := widget.CardData{
+			Badge:    widget.Badge{Text: "2"},
+			Title:    "Item",
+			Subtitle: "Reporter",
+			Chips:    []*widget.Chip{widget.NewChip("Running", widget.ChipAccent)},
+		}
+		middle := widget.NewScroll(widget.Column(
+			0,
+			hidden,
+			disabled,
+			widget.NewCard(card, func() {}),
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "NA"}, Title: "Name"}, nil),
+			input.NewChoice([]string{"Light", "Dark"}, 1, nil),
+			widget.NewIconButton(icons.Pencil, "Write", nil).IconOnly(),
+			widget.NewIconButton(icons.X, "", nil),
+			widget.NewChip("Offline", widget.ChipOffline).IconOnly(),
+		))
+		return widget.NewTopMiddleBottomLayout(
+			widget.NewText("Top", widget.StyleHeading),
+			middle,
+			widget.NewText("Bottom", widget.StyleBody),
+		)
 	})
-	want := []string{"heading Title", "heading Top", "button Disabled", "button 2. Item, Reporter, Running", "text Name", "button Light", "button Dark",
-		"button Write", "button " + i18n.T("common.close"), "text Offline", "text Bottom"}
+	want := []string{
+		"heading Title",
+		"heading Top",
+		"button Disabled",
+		"button 2. Item, Reporter, Running",
+		"text Name",
+		"button Light",
+		"button Dark",
+		"button Write",
+		"button " + i18n.T("common.close"),
+		"text Offline",
+		"text Bottom",
+	}
 	if got := r.Lines(); !slices.Equal(got, want) {
 		t.Errorf("got %q\nwant %q", got, want)
 	}

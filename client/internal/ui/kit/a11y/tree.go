@@ -71,7 +71,12 @@ type placement struct {
 func newNode(d Description, o fyne.CanvasObject, at placement) *Node {
 	p := at.origin.Add(o.Position())
 	size := o.Size()
-	return &Node{Description: d, Bounds: [4]int{int(p.X), int(p.Y), int(size.Width), int(size.Height)}, object: o, scroll: at.scroll}
+	return &Node{
+		Description: d,
+		Bounds:      [4]int{int(p.X), int(p.Y), int(size.Width), int(size.Height)},
+		object:      o,
+		scroll:      at.scroll,
+	}
 }
 
 // walk returns the nodes of the visible objects. Adjacent lines of plain canvas text become one node.

@@ -93,7 +93,13 @@ func (b *ResultBar) countTextStyle(foreground fyne.ThemeColorName) widget.Style 
 	return s
 }
 
-func (b *ResultBar) placeSegment(s ResultBarSegment, x, w, height float32, box *canvas.Rectangle, icon render.IconRaster, countText *widget.Text) {
+func (b *ResultBar) placeSegment(
+	s ResultBarSegment,
+	x, w, height float32,
+	box *canvas.Rectangle,
+	icon render.IconRaster,
+	countText *widget.Text,
+) {
 	render.Place(box, x, 0, w, height)
 	box.Hidden = s.Count <= 0
 	side, gap := height*0.34, height*0.12

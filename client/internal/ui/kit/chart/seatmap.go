@@ -310,7 +310,11 @@ func (m *SeatMap) numberThatFits(s Seat, c seatCellLayout) *canvas.Text {
 		return nil
 	}
 	number := &canvas.Text{}
-	widget.SetCanvasText(number, strconv.Itoa(s.Number), widget.Style{Size: theme.SmallTextSize, Bold: true, Color: seatStyles[s.State].ink})
+	widget.SetCanvasText(number, strconv.Itoa(s.Number), widget.Style{
+		Size:  theme.SmallTextSize,
+		Bold:  true,
+		Color: seatStyles[s.State].ink,
+	})
 	if size := number.MinSize(); size.Width > c.seatWidth || size.Height > c.seatHeight {
 		return nil
 	}

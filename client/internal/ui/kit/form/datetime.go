@@ -31,7 +31,17 @@ type Date struct {
 }
 
 // dayOffsetsByWord maps unaccented words such as "tomorrow" to an offset in days.
-var dayOffsetsByWord = map[string]int{"hom qua": -1, "hom nay": 0, "nay": 0, "mai": 1, "ngay mai": 1, "ngay kia": 2, "yesterday": -1, "today": 0, "tomorrow": 1}
+var dayOffsetsByWord = map[string]int{
+	"hom qua":   -1,
+	"hom nay":   0,
+	"nay":       0,
+	"mai":       1,
+	"ngay mai":  1,
+	"ngay kia":  2,
+	"yesterday": -1,
+	"today":     0,
+	"tomorrow":  1,
+}
 
 // ParseDate parses a date in the usual Vietnamese forms: 23/11/2026, 23-11-26, 3.1, hôm nay. Without a year, it picks
 // the date nearest to now.

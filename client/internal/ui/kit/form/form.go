@@ -75,7 +75,12 @@ const AutosaveDelay = 800 * time.Millisecond
 
 // New creates a form. draftKeyParts are joined into its draft key, which must be unique.
 func New(h *pane.Host, draftKeyParts ...string) *Form {
-	return &Form{host: h, errorBanner: pane.NewComponent(), Refresh: func() {}, draftKey: "form/" + strings.Join(draftKeyParts, "/")}
+	return &Form{
+		host:        h,
+		errorBanner: pane.NewComponent(),
+		Refresh:     func() {},
+		draftKey:    "form/" + strings.Join(draftKeyParts, "/"),
+	}
 }
 
 // trackDraft stores unsaved input on the device, except for a PIN or a password.
@@ -221,7 +226,8 @@ func (f *Form) saveThenCall(done func(saved bool)) {
 
 // isValid reports whether all fields can be saved.
 func (f *Form) isValid() bool {
-	return !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) && (f.ValidateAcrossFields == nil || f.ValidateAcrossFields())
+	return !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) &&
+		(f.ValidateAcrossFields == nil || f.ValidateAcrossFields())
 }
 
 // saveAndClose closes an autosaving form once everything is saved.
@@ -289,7 +295,13 @@ func (f *Form) closeOrAskToDiscard(saved bool) {
 		f.Close()
 		return
 	}
-	f.host.Confirm(widget.Confirmation{Title: i18n.T("desk.leave_ask"), HelpText: i18n.T("desk.leave_help"), YesLabel: i18n.T("desk.leave"), NoLabel: i18n.T("desk.stay"), Destructive: true},
+	f.host.Confirm(widget.Confirmation{
+		Title:       i18n.T("desk.leave_ask"),
+		HelpText:    i18n.T("desk.leave_help"),
+		YesLabel:    i18n.T("desk.leave"),
+		NoLabel:     i18n.T("desk.stay"),
+		Destructive: true,
+	},
 		f.Close)
 }
 
@@ -314,7 +326,10 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.initialValues = f.currentValues()
 	f.SubmitButton = widget.NewButton(saveLabel, widget.ButtonFilled, f.Submit)
 	f.ShowSaveError(nil)
-	buttons := widget.DialogButtons(widget.NewButton(cmp.Or(f.DismissLabel, i18n.T("common.cancel")), widget.ButtonTinted, f.CloseAfterConfirmingUnsavedInput), f.SubmitButton)
+	buttons := widget.DialogButtons(
+		widget.NewButton(cmp.Or(f.DismissLabel, i18n.T("common.cancel")), widget.ButtonTinted, f.CloseAfterConfirmingUnsavedInput),
+		f.SubmitButton,
+	)
 	if f.isAutosaveEnabled() {
 		buttons = widget.Row(theme.Gap, 0, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary), f.SubmitButton)
 	}
@@ -326,7 +341,10 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	page.Object = layout(title, f.CloseAfterConfirmingUnsavedInput, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.Refresh = page.Object.Refresh
 	if f.OnModelChange != nil {
-		page.Refresh = func() bool { f.OnModelChange(); return true }
+		page.Refresh = func() bool {
+			f.OnModelChange()
+			return true
+		}
 	}
 	if len(f.inputs) > 0 && !render.IsPhoneOrTablet() {
 		page.InitialFocus = f.inputs[0].Field.Focusable()

@@ -10,7 +10,9 @@ import (
 	"phonghop/shared/datefmt"
 )
 
-var weekdayTranslationKeys = [...]string{"date.sunday", "date.monday", "date.tuesday", "date.wednesday", "date.thursday", "date.friday", "date.saturday"}
+var weekdayTranslationKeys = [...]string{
+	"date.sunday", "date.monday", "date.tuesday", "date.wednesday", "date.thursday", "date.friday", "date.saturday",
+}
 
 // FormatDate formats a date with its weekday, as in official documents: "Thứ Hai, 23/11/2026" or "Monday, 23/11/2026".
 // It uses t's own time zone, so convert t to the room's zone first.

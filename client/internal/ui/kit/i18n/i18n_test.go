@@ -44,7 +44,13 @@ func TestTranslationFillsInPlaceholders(t *testing.T) {
 }
 
 func TestParseLanguage(t *testing.T) {
-	for code, want := range map[string]Language{"": Vietnamese, "vi_VN.UTF-8": Vietnamese, "fr": Vietnamese, "en": English, "EN-us": English} {
+	for code, want := range map[string]Language{
+		"":            Vietnamese,
+		"vi_VN.UTF-8": Vietnamese,
+		"fr":          Vietnamese,
+		"en":          English,
+		"EN-us":       English,
+	} {
 		if got := ParseLanguage(code); got != want {
 			t.Errorf("Parse(%q) = %s", code, got)
 		}

@@ -14,8 +14,12 @@ import (
 
 // dynamicKeyPrefixes lists the prefixes of the translation keys that are built at run time by appending a suffix.
 var dynamicKeyPrefixes = []string{
-	"audit.did.", "service.kind.", "service.state.", "export.warning.", "export.expect.", "floor.kind.", "help.", "emails.kind.", "emails.why.", "lists.", "server_status.system.", "mail.failure.", "official.kind.", "refusal.", "rules.share.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "fyne.", "vote.base.", "vote.check.", "vote.desk.mode_help.",
-	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.", "vote.share.", "vote.state.",
+	"audit.did.", "service.kind.", "service.state.", "export.warning.", "export.expect.", "floor.kind.", "help.",
+	"emails.kind.", "emails.why.", "lists.", "server_status.system.", "mail.failure.", "official.kind.", "refusal.",
+	"rules.share.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "fyne.", "vote.base.", "vote.check.",
+	"vote.desk.mode_help.",
+	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.",
+	"vote.share.", "vote.state.",
 	"audit.role.", "audit.presence.", "audit.setting.",
 	"units.error.",
 	"setup.level.",

@@ -84,7 +84,12 @@ func TestTextsHaveNoFlagsOrSystemPaths(t *testing.T) {
 }
 
 func TestFormatHoursAndMinutes(t *testing.T) {
-	for d, want := range map[time.Duration]string{-time.Hour: "0 phút", 359 * time.Second: "5 phút", 2 * time.Hour: "2 giờ", 72 * time.Minute: "1 giờ 12 phút"} {
+	for d, want := range map[time.Duration]string{
+		-time.Hour:        "0 phút",
+		359 * time.Second: "5 phút",
+		2 * time.Hour:     "2 giờ",
+		72 * time.Minute:  "1 giờ 12 phút",
+	} {
 		if got := FormatHoursAndMinutes(d); got != want {
 			t.Errorf("%v: got %q, want %q", d, got, want)
 		}

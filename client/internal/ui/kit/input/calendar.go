@@ -70,8 +70,12 @@ func (c *openCalendar) moveTo(day time.Time) {
 	days := make([]CalendarDayState, first.AddDate(0, 1, -1).Day())
 	for i := range days {
 		d := first.AddDate(0, 0, i)
-		days[i] = CalendarDayState{IsDayOff: d.Weekday() == time.Saturday || d.Weekday() == time.Sunday, IsToday: sameDay(d, today),
-			Selected: sameDay(d, c.Selected), Disabled: c.NoPast && d.Before(today)}
+		days[i] = CalendarDayState{
+			IsDayOff: d.Weekday() == time.Saturday || d.Weekday() == time.Sunday,
+			IsToday:  sameDay(d, today),
+			Selected: sameDay(d, c.Selected),
+			Disabled: c.NoPast && d.Before(today),
+		}
 	}
 	if c.DaysOff != nil {
 		daysOff := c.DaysOff(first)
@@ -79,7 +83,9 @@ func (c *openCalendar) moveTo(day time.Time) {
 			days[i].IsDayOff = daysOff[i]
 		}
 	}
-	month := NewMonthCalendar(strings.Fields(i18n.T("date.week")), (int(first.Weekday())+6)%7, days, func(n int) { c.pick(first.AddDate(0, 0, n-1)) })
+	month := NewMonthCalendar(strings.Fields(i18n.T("date.week")), (int(first.Weekday())+6)%7, days, func(n int) {
+		c.pick(first.AddDate(0, 0, n-1))
+	})
 	c.title.SetText(i18n.T("search_meetings.month", first.Format("01/2006")))
 	c.grid.Objects = []fyne.CanvasObject{month}
 	if c.NoneLabel != "" {

@@ -36,7 +36,11 @@ func TestChoiceStacksOptionsThatDoNotFit(t *testing.T) {
 func TestWheelOverFieldScrollsForm(t *testing.T) {
 	test.NewTempApp(t)
 	f := NewTextField("Tên", "")
-	s := widget.NewScroll(widget.Column(0, f, widget.NewPanel(widget.Column(900, widget.NewText("1", widget.StyleBody), widget.NewText("2", widget.StyleBody)))))
+	s := widget.NewScroll(widget.Column(0, f, widget.NewPanel(widget.Column(
+		900,
+		widget.NewText("1", widget.StyleBody),
+		widget.NewText("2", widget.StyleBody),
+	))))
 	f.OnWheel(s.Scrolled)
 	w := test.NewTempWindow(t, s)
 	w.SetPadded(false)

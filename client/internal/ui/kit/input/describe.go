@@ -15,7 +15,13 @@ func masked(secret string) string { return strings.Repeat("•", utf8.RuneCountI
 // Describe implements a11y.Describer.
 func (l *textEntry) Describe() a11y.Description {
 	f := l.field
-	d := a11y.Description{Role: a11y.RoleTextBox, Name: cmp.Or(f.Label(), f.hint(), i18n.T("a11y.text_field")), Value: l.Text, Help: f.help, Disabled: l.Disabled()}
+	d := a11y.Description{
+		Role:     a11y.RoleTextBox,
+		Name:     cmp.Or(f.Label(), f.hint(), i18n.T("a11y.text_field")),
+		Value:    l.Text,
+		Help:     f.help,
+		Disabled: l.Disabled(),
+	}
 	if l.Password {
 		d.Role = a11y.RolePassword
 		d.Value = masked(l.Text)
@@ -30,7 +36,12 @@ func (l *textEntry) Describe() a11y.Description {
 
 // Describe implements a11y.Describer.
 func (p *PINPad) Describe() a11y.Description {
-	d := a11y.Description{Role: a11y.RoleKeypad, Name: i18n.T("a11y.pin"), Value: masked(p.digits), Help: p.message.Text()}
+	d := a11y.Description{
+		Role:  a11y.RoleKeypad,
+		Name:  i18n.T("a11y.pin"),
+		Value: masked(p.digits),
+		Help:  p.message.Text(),
+	}
 	// While the user must wait, the message counts the seconds.
 	d.Invalid = p.message.Style().Color == theme.NegativeColor
 	if d.Invalid {

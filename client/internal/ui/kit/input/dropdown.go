@@ -26,7 +26,12 @@ type DropDown struct {
 
 // NewDropDown creates a drop-down with a label above it. The label may be empty. selected is an index into options, or -1.
 func NewDropDown(label string, options []MenuOption, selected int, onSelected func(index int)) *DropDown {
-	d := &DropDown{OnSelected: onSelected, options: options, selected: selected, label: widget.NewText(label, widget.StyleSecondary)}
+	d := &DropDown{
+		OnSelected: onSelected,
+		options:    options,
+		selected:   selected,
+		label:      widget.NewText(label, widget.StyleSecondary),
+	}
 	d.OnPress = d.open
 	d.ExtendBaseWidget(d)
 	return d

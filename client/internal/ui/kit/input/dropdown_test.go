@@ -31,7 +31,10 @@ func press(c fyne.Canvas, keys ...fyne.KeyName) {
 }
 
 func people() []input.MenuOption {
-	options := []input.MenuOption{{Label: "Nguyễn Văn An", Detail: "Chủ tịch UBND xã"}, {Label: "Trần Thị Bình", Detail: "Trưởng phòng Kinh tế"}}
+	options := []input.MenuOption{
+		{Label: "Nguyễn Văn An", Detail: "Chủ tịch UBND xã"},
+		{Label: "Trần Thị Bình", Detail: "Trưởng phòng Kinh tế"},
+	}
 	for i := range 100 {
 		options = append(options, input.MenuOption{Label: fmt.Sprint("Đại biểu ", i)})
 	}
@@ -73,7 +76,12 @@ func TestMultipleMenuStaysOpenUntilTapOutside(t *testing.T) {
 	anchor := widget.NewText("Khách mời", widget.StyleBody)
 	c := show(t, 1, fyne.NewSize(800, 600), anchor)
 	var selected []int
-	input.Menu{Options: input.MenuLabels("A", "B", "C"), Selected: []int{0}, Multiple: true, OnClosed: func(s []int) { selected = s }}.ShowBelow(anchor)
+	input.Menu{
+		Options:  input.MenuLabels("A", "B", "C"),
+		Selected: []int{0},
+		Multiple: true,
+		OnClosed: func(s []int) { selected = s },
+	}.ShowBelow(anchor)
 	press(c, fyne.KeySpace, fyne.KeyEnd, fyne.KeySpace)
 	test.TapCanvas(c, fyne.NewPos(790, 590))
 	if !slices.Equal(selected, []int{2}) || c.Overlays().Top() != nil {

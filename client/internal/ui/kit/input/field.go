@@ -131,7 +131,8 @@ func NewTextField(label, hint string) *TextField {
 	return newField(newTextEntry(), label, hint)
 }
 
-// NewSearchField creates a single-line field without a label. Its placeholder is the text for hintKey, and follows a change of the language.
+// NewSearchField creates a single-line field without a label. Its placeholder is the text for hintKey, and follows a
+// change of the language.
 func NewSearchField(hintKey string) *TextField {
 	f := NewTextField("", i18n.T(hintKey))
 	f.hint = func() string { return i18n.T(hintKey) }
@@ -159,7 +160,13 @@ func NewPasswordField(label, hint string) *TextField {
 }
 
 func newField(entry *textEntry, label, hint string) *TextField {
-	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: func() string { return hint }, label: widget.NewText(label, widget.StyleSecondary), message: widget.NewText("", widget.StyleSecondary)}
+	f := &TextField{
+		entry:            entry,
+		wheelInterceptor: newMouseWheelInterceptor(),
+		hint:             func() string { return hint },
+		label:            widget.NewText(label, widget.StyleSecondary),
+		message:          widget.NewText("", widget.StyleSecondary),
+	}
 	entry.field = f
 	entry.PlaceHolder = hint
 	entry.Scroll = fyne.ScrollHorizontalOnly

@@ -71,7 +71,10 @@ func htmlInputFor(entry *textEntry) *htmlInput {
 	})
 	k.addListener("keydown", k.onKeyDown)
 	k.addListener("blur", func(js.Value) { k.onBlur() })
-	for _, name := range []string{"keyup", "keypress", "mousedown", "mouseup", "mousemove", "click", "wheel", "contextmenu", "paste", "copy", "cut"} {
+	for _, name := range []string{
+		"keyup", "keypress", "mousedown", "mouseup", "mousemove", "click", "wheel", "contextmenu", "paste", "copy",
+		"cut",
+	} {
 		k.addListener(name, func(e js.Value) { e.Call("stopPropagation") }) // Fyne would otherwise consume them
 	}
 	js.Global().Get("document").Call("addEventListener", "touchend", js.FuncOf(func(_ js.Value, args []js.Value) any {
@@ -357,10 +360,19 @@ func (k *htmlInput) positionOverEntry(at placement) {
 		pan = "pan-y"
 	}
 	text := fynetheme.SizeForWidget(fynetheme.SizeNameText, l)
-	where := fmt.Sprintf("left:%.1fpx;top:%.1fpx;width:%.1fpx;height:%.1fpx;padding:%.1fpx %.1fpx;font-size:%.1fpx;background:%s;color:%s;touch-action:%s",
-		at.X+border, at.Y+border, max(size.Width-2*border-button, 1), max(size.Height-2*border, 1),
-		max(above, 0), fynetheme.SizeForWidget(fynetheme.SizeNameInnerPadding, l), max(text, 16),
-		cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameInputBackground, l)), cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameForeground, l)), pan)
+	where := fmt.Sprintf(
+		"left:%.1fpx;top:%.1fpx;width:%.1fpx;height:%.1fpx;padding:%.1fpx %.1fpx;font-size:%.1fpx;background:%s;color:%s;touch-action:%s",
+		at.X+border,
+		at.Y+border,
+		max(size.Width-2*border-button, 1),
+		max(size.Height-2*border, 1),
+		max(above, 0),
+		fynetheme.SizeForWidget(fynetheme.SizeNameInnerPadding, l),
+		max(text, 16),
+		cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameInputBackground, l)),
+		cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameForeground, l)),
+		pan,
+	)
 	where += fmt.Sprintf(";clip-path:inset(%.1fpx 0 %.1fpx)", max(at.top-at.Y-border, 0), max(at.Y+size.Height-border-at.bottom, 0))
 	if where == k.appliedStyle {
 		return

@@ -36,7 +36,10 @@ func TestUnhandledKeysReachCanvas(t *testing.T) {
 	}
 	heard := 0
 	w.Canvas().AddShortcut(&fyne.ShortcutUndo{}, func(fyne.Shortcut) { heard++ })
-	card.OnShortcut = func(s fyne.Shortcut) bool { _, own := s.(*desktop.CustomShortcut); return own }
+	card.OnShortcut = func(s fyne.Shortcut) bool {
+		_, own := s.(*desktop.CustomShortcut)
+		return own
+	}
 	w.Canvas().Focus(card)
 	card.TypedShortcut(&fyne.ShortcutUndo{})
 	card.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyUp, Modifier: fyne.KeyModifierAlt})

@@ -167,7 +167,14 @@ func (m *openMenu) focusRow(position int) {
 
 func (m *openMenu) typedKey(key fyne.KeyName) {
 	at := slices.IndexFunc(m.rows, func(r *MenuRow) bool { return r.HasFocus })
-	steps := map[fyne.KeyName]int{fyne.KeyUp: -1, fyne.KeyDown: 1, fyne.KeyPageUp: -8, fyne.KeyPageDown: 8, fyne.KeyHome: -len(m.rows), fyne.KeyEnd: len(m.rows)}
+	steps := map[fyne.KeyName]int{
+		fyne.KeyUp:       -1,
+		fyne.KeyDown:     1,
+		fyne.KeyPageUp:   -8,
+		fyne.KeyPageDown: 8,
+		fyne.KeyHome:     -len(m.rows),
+		fyne.KeyEnd:      len(m.rows),
+	}
 	switch step, ok := steps[key]; {
 	case key == fyne.KeyUp && at == 0 && m.search != nil:
 		m.popup.canvas.Focus(m.search.Focusable())

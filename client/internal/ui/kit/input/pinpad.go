@@ -128,10 +128,16 @@ func (p *PINPad) update() {
 }
 
 // FocusGained implements fyne.Focusable.
-func (p *PINPad) FocusGained() { p.focused = true; p.Refresh() }
+func (p *PINPad) FocusGained() {
+	p.focused = true
+	p.Refresh()
+}
 
 // FocusLost implements fyne.Focusable.
-func (p *PINPad) FocusLost() { p.focused = false; p.Refresh() }
+func (p *PINPad) FocusLost() {
+	p.focused = false
+	p.Refresh()
+}
 
 // TypedRune implements fyne.Focusable.
 func (p *PINPad) TypedRune(r rune) {
@@ -157,7 +163,8 @@ func (p *PINPad) NaturalWidth() float32 { return theme.Scaled(300) }
 
 // HeightFor implements widget.HeightForWidthProvider.
 func (p *PINPad) HeightFor(width float32) float32 {
-	h := theme.Scaled(72) + p.messageHeight(width) + 4*theme.Scaled(widget.ButtonHeightExtraLarge) + 3*theme.Scaled(pinKeyGap) + theme.Scaled(12)
+	h := theme.Scaled(72) + p.messageHeight(width) + 4*theme.Scaled(widget.ButtonHeightExtraLarge) +
+		3*theme.Scaled(pinKeyGap) + theme.Scaled(12)
 	return h
 }
 
@@ -180,7 +187,13 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 		inner := size.Width - showW - theme.Scaled(8+6)
 		fh := p.digitsText.HeightFor(inner)
 		render.Place(p.digitsText, theme.Scaled(8), (h-fh)/2, inner, fh)
-		render.Place(p.revealButton, size.Width-showW-theme.Scaled(2), (h-p.revealButton.MinSize().Height)/2, showW, p.revealButton.MinSize().Height)
+		render.Place(
+			p.revealButton,
+			size.Width-showW-theme.Scaled(2),
+			(h-p.revealButton.MinSize().Height)/2,
+			showW,
+			p.revealButton.MinSize().Height,
+		)
 		mh := p.messageHeight(size.Width)
 		render.Place(p.message, 0, h+theme.Scaled(8), size.Width, mh)
 		p.placeKeys(size.Width, h+theme.Scaled(12)+mh)

@@ -58,5 +58,13 @@ func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
 			ring.StrokeWidth = 3
 		}
 	}
-	return render.NewRenderer(s, layout, func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(swatchSize)) }, refresh, focus, ring, dot)
+	return render.NewRenderer(
+		s,
+		layout,
+		func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(swatchSize)) },
+		refresh,
+		focus,
+		ring,
+		dot,
+	)
 }

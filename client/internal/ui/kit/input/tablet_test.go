@@ -30,7 +30,9 @@ func TestMobileBackKey(t *testing.T) {
 	}
 	w.Canvas().Unfocus()
 	dismissed := false
-	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: "Bế mạc?", YesLabel: "Bế mạc", NoLabel: "Hủy"}, func() { t.Error("the back key says Yes") })
+	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: "Bế mạc?", YesLabel: "Bế mạc", NoLabel: "Hủy"}, func() {
+		t.Error("the back key says Yes")
+	})
 	sheet.OnDismissed = func() { dismissed = true }
 	sheet.ShowOn(w.Canvas())
 	w.Canvas().OnTypedKey()(back)

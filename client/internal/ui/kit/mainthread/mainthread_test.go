@@ -7,7 +7,10 @@ import "testing"
 func TestDoDropsWorkOffTheUIGoroutine(t *testing.T) {
 	elsewhere := func(f func()) {
 		done := make(chan struct{})
-		go func() { defer close(done); f() }()
+		go func() {
+			defer close(done)
+			f()
+		}()
 		<-done
 	}
 	cases := []struct {
@@ -39,7 +42,10 @@ func TestHeldWorkRunsInOrderAfterTheRelease(t *testing.T) {
 	defer ReplaceRunner(func(f func()) { f() })() // as Fyne does before its loop runs
 	release := Hold()
 	order := ""
-	Do(func() { Do(func() { order += "d" }); order += "b" })
+	Do(func() {
+		Do(func() { order += "d" })
+		order += "b"
+	})
 	Do(func() { order += "c" })
 	order += "a"
 	release()

@@ -25,7 +25,12 @@ type autoSizedContent struct {
 // FitToProjector shows content on the projector as large as fits. build is called with a size index from 0 (largest)
 // to sizeCount-1. slideIndex must increase over time; each step shows the next part of content that does not fit.
 func FitToProjector(slideIndex, sizeCount int, build func(sizeIndex int) fyne.CanvasObject) fyne.CanvasObject {
-	m := &autoSizedContent{build: build, textSizeCount: sizeCount, slideIndex: slideIndex, scroll: widget.NewScroll(widget.Column(0))}
+	m := &autoSizedContent{
+		build:         build,
+		textSizeCount: sizeCount,
+		slideIndex:    slideIndex,
+		scroll:        widget.NewScroll(widget.Column(0)),
+	}
 	m.ExtendBaseWidget(m)
 	return m
 }

@@ -92,7 +92,18 @@ func (c *Covered) CreateRenderer() fyne.WidgetRenderer {
 		dimming.FillColor = theme.Color(theme.DialogBackdrop)
 		background.FillColor = theme.Color(fynetheme.ColorNameBackground)
 	}
-	return render.NewRenderer(c, layout, func() fyne.Size { return fyne.Size{} }, refresh, before, c.page, after, dimming, background, blocker)
+	return render.NewRenderer(
+		c,
+		layout,
+		func() fyne.Size { return fyne.Size{} },
+		refresh,
+		before,
+		c.page,
+		after,
+		dimming,
+		background,
+		blocker,
+	)
 }
 
 // invisibleWidget draws nothing.

@@ -161,7 +161,9 @@ func SignatureDetails(signatures []protocol.Signature, saveSigned func(number in
 		add(revocationText(s), widget.StyleBody)
 		add(issuerText(s), widget.StyleSecondary)
 		if s.HasSignedVersion && saveSigned != nil {
-			lines = append(lines, widget.NewButton(i18n.T("signed.save_signed"), widget.ButtonTinted, func() { saveSigned(i + 1) }).WithIcon(icons.Download))
+			lines = append(lines,
+				widget.NewButton(i18n.T("signed.save_signed"), widget.ButtonTinted, func() { saveSigned(i + 1) }).WithIcon(icons.Download),
+			)
 		}
 		out = append(out, widget.Column(4, lines...), widget.Divider())
 	}
@@ -200,8 +202,11 @@ func revocationText(s protocol.Signature) string {
 
 // labelKeysBySignatureState maps signature states to translation keys.
 var labelKeysBySignatureState = map[string]string{
-	protocol.SignatureIntact: "signed.says_whole", protocol.SignatureChanged: "signed.says_changed", protocol.SignatureInvalid: "signed.says_invalid",
-	protocol.SignatureUnchecked: "signed.says_unchecked", protocol.SignatureRewritten: "signed.says_rewritten",
+	protocol.SignatureIntact:    "signed.says_whole",
+	protocol.SignatureChanged:   "signed.says_changed",
+	protocol.SignatureInvalid:   "signed.says_invalid",
+	protocol.SignatureUnchecked: "signed.says_unchecked",
+	protocol.SignatureRewritten: "signed.says_rewritten",
 }
 
 // signatureStateOrUnchecked returns the signature's state. Unknown states from a newer server count as unchecked.

@@ -260,12 +260,20 @@ func (s *Stack) show() {
 // visible and receives the mouse wheel events over text fields. Lists that build only their visible rows also get s,
 // which they need to find those rows.
 func connectControlsToScroll(s *widget.Scroll, objects []fyne.CanvasObject) {
-	connectControlsToScrollFunc(func() *widget.Scroll { return s }, func(o interface{ SetParentScroll(*widget.Scroll) }) { o.SetParentScroll(s) }, objects)
+	connectControlsToScrollFunc(
+		func() *widget.Scroll { return s },
+		func(o interface{ SetParentScroll(*widget.Scroll) }) { o.SetParentScroll(s) },
+		objects,
+	)
 }
 
 // connectControlsToScrollFunc is like connectControlsToScroll, but it calls parentScroll on each event to find the
 // scroll container. It calls onList for each list that builds only its visible rows.
-func connectControlsToScrollFunc(parentScroll func() *widget.Scroll, onList func(interface{ SetParentScroll(*widget.Scroll) }), objects []fyne.CanvasObject) {
+func connectControlsToScrollFunc(
+	parentScroll func() *widget.Scroll,
+	onList func(interface{ SetParentScroll(*widget.Scroll) }),
+	objects []fyne.CanvasObject,
+) {
 	for _, o := range objects {
 		if l, ok := o.(interface{ SetParentScroll(*widget.Scroll) }); ok {
 			onList(l) // the list keeps its own rows visible
@@ -354,5 +362,9 @@ func PageLayout(title string, onBack func(), footer, body fyne.CanvasObject) fyn
 	if footer != nil {
 		footer = widget.Column(0, widget.Divider(), widget.WithPadding(16, 12, footer))
 	}
-	return widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: title, OnBack: onBack, IsCompact: !theme.HasMouseDensity()}.Build(nil), widget.WithNotices(body, BannerStack(notices)), footer)
+	return widget.NewTopMiddleBottomLayout(
+		widget.PageHeader{Title: title, OnBack: onBack, IsCompact: !theme.HasMouseDensity()}.Build(nil),
+		widget.WithNotices(body, BannerStack(notices)),
+		footer,
+	)
 }

@@ -45,5 +45,11 @@ func (l *List) layoutHandle(i int, r Row) {
 	w.row = r
 	w.card.Hidden = true
 	w.handle.Hidden = !l.reorderable
-	render.Place(w.handle, 0, l.rowOffsets[i], theme.Scaled(dragHandleWidth), min(l.rowOffsets[i+1]-l.rowOffsets[i], theme.ScaledControl(51)))
+	render.Place(
+		w.handle,
+		0,
+		l.rowOffsets[i],
+		theme.Scaled(dragHandleWidth),
+		min(l.rowOffsets[i+1]-l.rowOffsets[i], theme.ScaledControl(51)),
+	)
 }

@@ -110,7 +110,15 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 		g.PaintFocusRing(ring, theme.SmallCornerRadius+3)
 		icon.Set(icons.GripVertical, theme.SecondaryTextColor)
 	}
-	return render.NewRenderer(g, layout, func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.ControlSize()) }, refresh, ring, background, icon.Raster)
+	return render.NewRenderer(
+		g,
+		layout,
+		func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.ControlSize()) },
+		refresh,
+		ring,
+		background,
+		icon.Raster,
+	)
 }
 
 // Describe implements a11y.Describer.

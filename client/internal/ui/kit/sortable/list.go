@@ -86,7 +86,12 @@ const (
 
 // NewList creates an empty list. findScroll may be nil if the list is directly on a pane.FormLayout page.
 func NewList(lifecycle *pane.Lifecycle, findScroll func() *widget.Scroll) *List {
-	l := &List{lifecycle: lifecycle, findScroll: findScroll, widgetsByRowID: map[string]*rowWidgets{}, dropIndicator: canvas.NewRectangle(color.Transparent)}
+	l := &List{
+		lifecycle:      lifecycle,
+		findScroll:     findScroll,
+		widgetsByRowID: map[string]*rowWidgets{},
+		dropIndicator:  canvas.NewRectangle(color.Transparent),
+	}
 	l.ExtendBaseWidget(l)
 	return l
 }
@@ -267,13 +272,21 @@ func (l *List) scrollIntoView(o fyne.CanvasObject) {
 
 // sameAppearance reports whether two rows look the same.
 func sameAppearance(a, b Row) bool {
-	return a.ID == b.ID && a.NestingLevel == b.NestingLevel && a.Card.Badge == b.Card.Badge && a.Card.Selected == b.Card.Selected && sameLayout(a, b)
+	return a.ID == b.ID &&
+		a.NestingLevel == b.NestingLevel &&
+		a.Card.Badge == b.Card.Badge &&
+		a.Card.Selected == b.Card.Selected &&
+		sameLayout(a, b)
 }
 
 // sameLayout reports whether two rows need the same space.
 func sameLayout(a, b Row) bool {
-	if a.Card.Title != b.Card.Title || a.Card.Subtitle != b.Card.Subtitle || a.Card.Compact != b.Card.Compact || a.Card.ShowChevron != b.Card.ShowChevron ||
-		(a.Card.Badge == widget.Badge{}) != (b.Card.Badge == widget.Badge{}) || len(a.Card.Chips) != len(b.Card.Chips) {
+	if a.Card.Title != b.Card.Title ||
+		a.Card.Subtitle != b.Card.Subtitle ||
+		a.Card.Compact != b.Card.Compact ||
+		a.Card.ShowChevron != b.Card.ShowChevron ||
+		(a.Card.Badge == widget.Badge{}) != (b.Card.Badge == widget.Badge{}) ||
+		len(a.Card.Chips) != len(b.Card.Chips) {
 		return false
 	}
 	for i, c := range a.Card.Chips {

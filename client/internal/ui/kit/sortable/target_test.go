@@ -65,10 +65,23 @@ func TestTargetOneStepAway(t *testing.T) {
 		fixed bool
 		want  string // "" if the row cannot move
 	}{
-		{"1", Up, false, ""}, {"2", Up, false, `in "" before "1"`}, {"1", Down, false, `in "" before "3"`}, {"3", Down, true, `in "" before ""`}, {"4", Down, false, ""},
-		{"1a", Up, false, ""}, {"1b", Up, true, `in "1" before "1a"`}, {"1a", Down, false, `in "1" before ""`},
-		{"1", Indent, false, ""}, {"2", Indent, false, `in "1" before ""`}, {"3", Indent, false, ""}, {"4", Indent, false, `in "3" before ""`}, {"2", Indent, true, ""},
-		{"1a", Indent, false, ""}, {"1a", Outdent, false, `in "" before "2"`}, {"3a", Outdent, true, ""}, {"2", Outdent, false, ""},
+		{"1", Up, false, ""},
+		{"2", Up, false, `in "" before "1"`},
+		{"1", Down, false, `in "" before "3"`},
+		{"3", Down, true, `in "" before ""`},
+		{"4", Down, false, ""},
+		{"1a", Up, false, ""},
+		{"1b", Up, true, `in "1" before "1a"`},
+		{"1a", Down, false, `in "1" before ""`},
+		{"1", Indent, false, ""},
+		{"2", Indent, false, `in "1" before ""`},
+		{"3", Indent, false, ""},
+		{"4", Indent, false, `in "3" before ""`},
+		{"2", Indent, true, ""},
+		{"1a", Indent, false, ""},
+		{"1a", Outdent, false, `in "" before "2"`},
+		{"3a", Outdent, true, ""},
+		{"2", Outdent, false, ""},
 	} {
 		got := ""
 		if target, ok := TargetOneStepAway(rows, c.id, c.n, c.fixed); ok {
@@ -82,7 +95,14 @@ func TestTargetOneStepAway(t *testing.T) {
 
 func TestPositionOf(t *testing.T) {
 	rows := parseNodes("1 1a 1b 2 3 3a 4")
-	for id, want := range map[string]string{"1": `in "" before "2"`, "1a": `in "1" before "1b"`, "1b": `in "1" before ""`, "3": `in "" before "4"`, "4": `in "" before ""`, "3a": `in "3" before ""`} {
+	for id, want := range map[string]string{
+		"1":  `in "" before "2"`,
+		"1a": `in "1" before "1b"`,
+		"1b": `in "1" before ""`,
+		"3":  `in "" before "4"`,
+		"4":  `in "" before ""`,
+		"3a": `in "3" before ""`,
+	} {
 		if got := PositionOf(rows, id).String(); got != want {
 			t.Errorf("position of %s is %s, want %s", id, got, want)
 		}
@@ -119,7 +139,13 @@ func TestDropPreservesTree(t *testing.T) {
 		}
 		id := rapid.SampledFrom(rows).Draw(rt, "row").ID
 		was := PositionOf(rows, id)
-		target, ok := findDropTarget(rows, id, rapid.IntRange(-1, 10).Draw(rt, "at"), rapid.IntRange(0, 1).Draw(rt, "requested level"), rapid.Bool().Draw(rt, "fixed"))
+		target, ok := findDropTarget(
+			rows,
+			id,
+			rapid.IntRange(-1, 10).Draw(rt, "at"),
+			rapid.IntRange(0, 1).Draw(rt, "requested level"),
+			rapid.Bool().Draw(rt, "fixed"),
+		)
 		if !ok {
 			rt.Fatal("no drop target")
 		}

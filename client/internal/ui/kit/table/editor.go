@@ -31,7 +31,13 @@ func (t *Table) Edit(id string, column int) {
 
 func (t *Table) openEditor(c placedCell) {
 	t.scrollToCursor()
-	e := &editor{rowID: t.cursorID(), column: c.column, original: t.cell(t.cursorRow, c.column).Text, field: input.NewTextField("", ""), background: render.NewRect()}
+	e := &editor{
+		rowID:      t.cursorID(),
+		column:     c.column,
+		original:   t.cell(t.cursorRow, c.column).Text,
+		field:      input.NewTextField("", ""),
+		background: render.NewRect(),
+	}
 	e.field.SetTextAndMoveToEnd(e.original)
 	e.field.OnSubmitted = func(string) { t.saveEditor(e) }
 	e.field.OnFocusLost = func() { t.saveEditor(e) }

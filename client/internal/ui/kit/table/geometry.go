@@ -111,7 +111,13 @@ func (t *Table) geometryFor(width float32) *geometry {
 	if g := t.geometry; g != nil && g.width == width && g.scale == theme.Scale() {
 		return g
 	}
-	g := &geometry{width: width, scale: theme.Scale(), runeWidths: map[rune]float32{}, textHeights: map[shapedText]float32{}, previousTextHeights: t.textHeights}
+	g := &geometry{
+		width:               width,
+		scale:               theme.Scale(),
+		runeWidths:          map[rune]float32{},
+		textHeights:         map[shapedText]float32{},
+		previousTextHeights: t.textHeights,
+	}
 	t.textHeights = g.textHeights
 	if t.isSelectable() {
 		g.checkWidth = theme.Scaled(checkColumnWidth)
@@ -134,7 +140,10 @@ func (t *Table) geometryFor(width float32) *geometry {
 // measureRows sets g.rowTops. It measures only the rows whose cells are new.
 func (t *Table) measureRows(g *geometry) {
 	known := t.rowHeights
-	t.rowHeights = rowHeights{rowLayout{g.width, g.scale, g.checkWidth, minRowHeight(), t.OnActivated != nil}, make(map[*Cell]float32, len(t.rows))}
+	t.rowHeights = rowHeights{
+		rowLayout{g.width, g.scale, g.checkWidth, minRowHeight(), t.OnActivated != nil},
+		make(map[*Cell]float32, len(t.rows)),
+	}
 	if known.layout != t.rowHeights.layout {
 		known.byRow = nil
 	}

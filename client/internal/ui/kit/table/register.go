@@ -45,8 +45,14 @@ type Register struct {
 
 // NewRegister creates an empty register. Call Set before showing it.
 func NewRegister() *Register {
-	r := &Register{Table: New(Column{}), filters: map[int]string{}, count: widget.NewText("", widget.StyleSecondary),
-		actions: widget.NewWrappingRow(8), controls: pane.NewComponent(), below: widget.Column(0)}
+	r := &Register{
+		Table:    New(Column{}),
+		filters:  map[int]string{},
+		count:    widget.NewText("", widget.StyleSecondary),
+		actions:  widget.NewWrappingRow(8),
+		controls: pane.NewComponent(),
+		below:    widget.Column(0),
+	}
 	r.scroll = widget.NewScroll(widget.Column(0, r.Table, r.below))
 	r.Table.IsSortable = true
 	r.Table.SetParentScroll(r.scroll)
@@ -127,7 +133,12 @@ func (r *Register) update() {
 		r.toolbar.Hide()
 		r.below.Add(r.Empty())
 	} else if len(shown) == 0 && len(r.rows) > 0 {
-		r.below.Add(widget.EmptyState(icons.Search, i18n.T("table.no_match"), "", widget.NewButton(i18n.T("table.show_all"), widget.ButtonTinted, r.showAll)))
+		r.below.Add(widget.EmptyState(
+			icons.Search,
+			i18n.T("table.no_match"),
+			"",
+			widget.NewButton(i18n.T("table.show_all"), widget.ButtonTinted, r.showAll),
+		))
 	}
 	r.content.Refresh()
 }
@@ -175,7 +186,9 @@ func (r *Register) filterOptions() [][]string {
 		}
 		delete(keys, "")
 		if len(keys) > 1 || r.filters[i] != "" {
-			options[i] = slices.SortedStableFunc(maps.Keys(keys), func(a, b string) int { return cmp.Or(cmp.Compare(keys[a], keys[b]), cmp.Compare(a, b)) })
+			options[i] = slices.SortedStableFunc(maps.Keys(keys), func(a, b string) int {
+				return cmp.Or(cmp.Compare(keys[a], keys[b]), cmp.Compare(a, b))
+			})
 		}
 	}
 	return options

@@ -22,7 +22,11 @@ import (
 
 const longSubject = "Về việc báo cáo tình hình kinh tế - xã hội, quốc phòng, an ninh tháng 11 và 11 tháng, nhiệm vụ trọng tâm tháng 12 năm 2026 của thành phố"
 
-var registerColumns = []Column{{Title: "Số", Width: 140}, {Title: "Trích yếu", Width: 300, Stretch: 1}, {Title: "Trạng thái", Width: 200, IsFilter: true}}
+var registerColumns = []Column{
+	{Title: "Số", Width: 140},
+	{Title: "Trích yếu", Width: 300, Stretch: 1},
+	{Title: "Trạng thái", Width: 200, IsFilter: true},
+}
 
 // showRegister shows documents 1/TB to n/TB at mouse density. Every third is a draft.
 func showRegister(t *testing.T, n int) (r *Register, c fyne.Canvas, tooltips *fyne.Container) {
@@ -102,7 +106,10 @@ func TestSearchAndFilterNarrowTheRowsAndTheSelection(t *testing.T) {
 func TestContextMenuActsOnTheSelectionOnlyFromInsideIt(t *testing.T) {
 	r, c, _ := showRegister(t, 5)
 	var got []string
-	r.Table.Menu = func(ids []string) []widget.MenuItem { got = ids; return nil }
+	r.Table.Menu = func(ids []string) []widget.MenuItem {
+		got = ids
+		return nil
+	}
 	r.Table.SetSelection("1", "2")
 	for row, want := range map[string][]string{"2": {"1", "2"}, "4": {"4"}} {
 		test.TapSecondaryAt(r.Table.views[row], fyne.NewPos(80, 10))
@@ -149,7 +156,10 @@ func TestCSVHasTheChosenRowsAndNoFormula(t *testing.T) {
 
 func TestTextCopiesTheGivenRowsWithoutFormulas(t *testing.T) {
 	r, _, _ := showRegister(t, 0)
-	r.Set([]Column{{}, {}}, []Row{{ID: "a", Cells: []Cell{{Text: "=1+1"}, {Text: "hai\ndòng"}}}, {ID: "b", Cells: []Cell{{Text: "khác"}, {}}}})
+	r.Set([]Column{{}, {}}, []Row{
+		{ID: "a", Cells: []Cell{{Text: "=1+1"}, {Text: "hai\ndòng"}}},
+		{ID: "b", Cells: []Cell{{Text: "khác"}, {}}},
+	})
 	if got, want := r.Text([]string{"a"}), "'=1+1\thai dòng"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

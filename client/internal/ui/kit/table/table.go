@@ -138,7 +138,12 @@ type Table struct {
 
 // New creates an empty table. It needs at least one column.
 func New(columns ...Column) *Table {
-	t := &Table{columns: columns, selected: map[string]bool{}, views: map[string]*rowView{}, menuAnchor: render.NewRect()}
+	t := &Table{
+		columns:    columns,
+		selected:   map[string]bool{},
+		views:      map[string]*rowView{},
+		menuAnchor: render.NewRect(),
+	}
 	t.ExtendBaseWidget(t)
 	return t
 }

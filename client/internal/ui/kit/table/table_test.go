@@ -31,7 +31,11 @@ func newFixture(t *testing.T, o theme.Options, size fyne.Size, rows int) *fixtur
 	f := &fixture{positions: map[string]string{}, roles: map[string]string{}}
 	window := uitest.App(o).NewWindow("")
 	t.Cleanup(window.Close)
-	f.Table = New(Column{Title: "Họ và tên", Width: 200, Stretch: 1}, Column{Title: "Chức vụ", Width: 200, Stretch: 2}, Column{Title: "Vai trò", Width: 180})
+	f.Table = New(
+		Column{Title: "Họ và tên", Width: 200, Stretch: 1},
+		Column{Title: "Chức vụ", Width: 200, Stretch: 2},
+		Column{Title: "Vai trò", Width: 180},
+	)
 	f.OnSelectionChanged = func() {}
 	for i := range rows {
 		id := fmt.Sprint(i)
@@ -169,11 +173,18 @@ func TestBuildsOnlyRowsNearViewport(t *testing.T) {
 
 func TestScreenshots(t *testing.T) {
 	for name, size := range map[string]fyne.Size{"columns": desktopSize, "stacked": fyne.NewSize(360, 640)} {
-		uitest.AssertScreenshot(t, name, i18n.Vietnamese, theme.Options{}, size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			f := newFixture(t, o, size, 5)
-			f.SetSelection("2")
-			return f.screen
-		})
+		uitest.AssertScreenshot(
+			t,
+			name,
+			i18n.Vietnamese,
+			theme.Options{},
+			size,
+			func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+				f := newFixture(t, o, size, 5)
+				f.SetSelection("2")
+				return f.screen
+			},
+		)
 	}
 }
 
@@ -211,7 +222,10 @@ func TestOnlyNewRowsAreMeasured(t *testing.T) {
 	if f.MinSize().Height <= height {
 		t.Error("a row with a longer text has kept its height")
 	}
-	if n := testing.AllocsPerRun(3, func() { f.geometry = nil; f.HeightFor(f.Size().Width) }); n > 100 {
+	if n := testing.AllocsPerRun(3, func() {
+		f.geometry = nil
+		f.HeightFor(f.Size().Width)
+	}); n > 100 {
 		t.Errorf("%v allocations for rows that were measured before", n)
 	}
 	if f.HeightFor(400) == f.HeightFor(700) {

@@ -32,8 +32,14 @@ func (r iconResource) Name() string {
 // scales the stroke width, because Fyne scales only the coordinates of a path.
 func (r iconResource) Content() []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %g %g" fill="none" stroke="%s" stroke-width="%g" stroke-linecap="round" stroke-linejoin="round">`,
-		icons.GridSize, icons.GridSize, colorToHex(Color(r.color)), icons.StrokeWidth*Scale())
+	fmt.Fprintf(
+		&b,
+		`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %g %g" fill="none" stroke="%s" stroke-width="%g" stroke-linecap="round" stroke-linejoin="round">`,
+		icons.GridSize,
+		icons.GridSize,
+		colorToHex(Color(r.color)),
+		icons.StrokeWidth*Scale(),
+	)
 	for _, stroke := range icons.Strokes(r.name) {
 		b.WriteString(`<path d="`)
 		for i, p := range stroke {

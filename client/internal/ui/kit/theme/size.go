@@ -31,7 +31,13 @@ const (
 )
 
 var scaledSizes = map[fyne.ThemeSizeName]float32{
-	Title: 26, HeadingTextSize: 22, CardTitleTextSize: 19, BodyTextSize: 17, SecondaryTextSize: 15, SmallTextSize: 14, LargeNumberTextSize: 44,
+	Title:                                  26,
+	HeadingTextSize:                        22,
+	CardTitleTextSize:                      19,
+	BodyTextSize:                           17,
+	SecondaryTextSize:                      15,
+	SmallTextSize:                          14,
+	LargeNumberTextSize:                    44,
 	controlSizeName:                        MinTouchTarget,
 	fynetheme.SizeNameInlineIcon:           24,
 	fynetheme.SizeNameInnerPadding:         14,

@@ -33,7 +33,10 @@ func contrast(a, b color.NRGBA) float64 {
 }
 
 func TestContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Background, CardBackground, AccentBackground, DisabledBackground, PositiveBackground, NegativeBackground, GreyBackground, NoticeBackground, SharedAnnotationBackground}
+	grounds := []fyne.ThemeColorName{
+		Background, CardBackground, AccentBackground, DisabledBackground, PositiveBackground, NegativeBackground,
+		GreyBackground, NoticeBackground, SharedAnnotationBackground,
+	}
 	for mode, p := range map[string]palette{"light": lightPalette, "dark": darkPalette} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
@@ -42,11 +45,21 @@ func TestContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Foreground, SecondaryTextColor, AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor, SharedAnnotationColor} {
+			for _, text := range []fyne.ThemeColorName{
+				Foreground, SecondaryTextColor, AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor,
+				SharedAnnotationColor,
+			} {
 				atLeast(text, g, 7)
 			}
 		}
-		for _, filled := range []fyne.ThemeColorName{AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor, SharedAnnotationColor} {
+		for _, filled := range []fyne.ThemeColorName{
+			AccentColor,
+			PositiveColor,
+			NegativeColor,
+			AbstainColor,
+			NoticeColor,
+			SharedAnnotationColor,
+		} {
 			atLeast(TextOnAccent, filled, 7)
 		}
 		atLeast(TextOnPage, PageBackground, 7)
@@ -57,7 +70,10 @@ func TestContrast(t *testing.T) {
 }
 
 func TestHighContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Background, CardBackground, AccentBackground, DisabledBackground, PositiveBackground, NegativeBackground, GreyBackground, NoticeBackground, SharedAnnotationBackground}
+	grounds := []fyne.ThemeColorName{
+		Background, CardBackground, AccentBackground, DisabledBackground, PositiveBackground, NegativeBackground,
+		GreyBackground, NoticeBackground, SharedAnnotationBackground,
+	}
 	for mode, p := range map[string]palette{"light": lightHighContrast, "dark": darkHighContrast} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
@@ -66,11 +82,21 @@ func TestHighContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Foreground, SecondaryTextColor, AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor, SharedAnnotationColor} {
+			for _, text := range []fyne.ThemeColorName{
+				Foreground, SecondaryTextColor, AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor,
+				SharedAnnotationColor,
+			} {
 				atLeast(text, g, 10)
 			}
 		}
-		for _, filled := range []fyne.ThemeColorName{AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor, SharedAnnotationColor} {
+		for _, filled := range []fyne.ThemeColorName{
+			AccentColor,
+			PositiveColor,
+			NegativeColor,
+			AbstainColor,
+			NoticeColor,
+			SharedAnnotationColor,
+		} {
 			atLeast(TextOnAccent, filled, 10)
 		}
 		for _, g := range []fyne.ThemeColorName{Background, CardBackground} {

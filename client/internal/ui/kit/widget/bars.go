@@ -176,7 +176,12 @@ type Panel struct {
 
 // NewPanel creates a panel around content with a padding of 20.
 func NewPanel(content fyne.CanvasObject) *Panel {
-	p := &Panel{content: WithPadding(20, 18, content), fill: theme.CardBackground, border: theme.SeparatorColor, radius: theme.CornerRadius}
+	p := &Panel{
+		content: WithPadding(20, 18, content),
+		fill:    theme.CardBackground,
+		border:  theme.SeparatorColor,
+		radius:  theme.CornerRadius,
+	}
 	p.ExtendBaseWidget(p)
 	return p
 }

@@ -230,7 +230,11 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 	if p.chipsAreBelowText {
 		content += p.chipsHeight + chips
 	}
-	p.height = max(c.minHeight(), p.headerHeight+content+theme.ScaledControl(22), max(leading.Height, p.heightOfChipsBesideText())+theme.ScaledControl(16))
+	p.height = max(
+		c.minHeight(),
+		p.headerHeight+content+theme.ScaledControl(22),
+		max(leading.Height, p.heightOfChipsBesideText())+theme.ScaledControl(16),
+	)
 	return p
 }
 
@@ -299,7 +303,9 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 			icon.Set(c.data.Badge.Icon, theme.NoticeColor)
 		}
 		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.ShowChevron], theme.SecondaryTextColor)
-		d.Children = append([]fyne.CanvasObject{background, ring, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster}, c.chips()...)
+		d.Children = append([]fyne.CanvasObject{
+			background, ring, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster,
+		}, c.chips()...)
 		if c.data.Leading != nil {
 			d.Children = append(d.Children, c.data.Leading)
 		}
@@ -372,6 +378,11 @@ func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon re
 	}
 	circle.FillColor = theme.Color(fill)
 	icon.Set(name, ink)
-	SetCanvasText(number, badge.Text, Style{Size: theme.SmallTextSize, Bold: true, Color: ink, Align: fyne.TextAlignCenter})
+	SetCanvasText(number, badge.Text, Style{
+		Size:  theme.SmallTextSize,
+		Bold:  true,
+		Color: ink,
+		Align: fyne.TextAlignCenter,
+	})
 	number.Hidden = name != "" || badge.Text == ""
 }

@@ -14,8 +14,10 @@ import (
 func TestCardSurvivesTinyWidth(t *testing.T) {
 	test.NewTempApp(t)
 	c := widget.NewCard(widget.CardData{
-		Badge: widget.Badge{Text: "1"}, Title: "Báo cáo", ShowChevron: true,
-		Chips: []*widget.Chip{widget.NewChip("Đã tải xong", widget.ChipNeutral), widget.NewChip("Đang họp", widget.ChipPositive)},
+		Badge:       widget.Badge{Text: "1"},
+		Title:       "Báo cáo",
+		ShowChevron: true,
+		Chips:       []*widget.Chip{widget.NewChip("Đã tải xong", widget.ChipNeutral), widget.NewChip("Đang họp", widget.ChipPositive)},
 	}, func() {})
 	w := test.NewTempWindow(t, c)
 	for _, width := range []float32{1, 40, 90, 600} {

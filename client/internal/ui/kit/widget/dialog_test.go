@@ -10,7 +10,12 @@ import (
 // A dialog scrolls its content only if the window is too short to show all of it.
 func TestDialogFitsScrollContent(t *testing.T) {
 	w := test.NewTempWindow(t, nil)
-	column := Column(10, NewButton("Nhắn", ButtonTinted, func() {}), NewButton("Đổi hạn", ButtonTinted, func() {}), NewButton("Thu hồi", ButtonTinted, func() {}))
+	column := Column(
+		10,
+		NewButton("Nhắn", ButtonTinted, func() {}),
+		NewButton("Đổi hạn", ButtonTinted, func() {}),
+		NewButton("Thu hồi", ButtonTinted, func() {}),
+	)
 	for _, c := range []struct {
 		height float32
 		whole  bool

@@ -32,7 +32,13 @@ type textSegment struct {
 
 // NewExcerptRow creates an excerpt row; a selected row has a highlighted background.
 func NewExcerptRow(pageNumber, before, highlighted, after string, selected bool, onTapped func()) *ExcerptRow {
-	e := &ExcerptRow{pageNumber: pageNumber, textBefore: before, highlightedText: highlighted, textAfter: after, selected: selected}
+	e := &ExcerptRow{
+		pageNumber:      pageNumber,
+		textBefore:      before,
+		highlightedText: highlighted,
+		textAfter:       after,
+		selected:        selected,
+	}
 	e.OnPress = onTapped
 	e.ExtendBaseWidget(e)
 	return e
@@ -138,7 +144,12 @@ func (e *ExcerptRow) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.StyleRect(background, fill, "", 0, theme.SmallCornerRadius)
 		e.PaintFocusRing(ring, theme.SmallCornerRadius+3)
-		SetCanvasText(number, e.pageNumber, Style{Size: theme.SecondaryTextSize, Bold: true, Color: theme.AccentColor, Align: fyne.TextAlignTrailing})
+		SetCanvasText(number, e.pageNumber, Style{
+			Size:  theme.SecondaryTextSize,
+			Bold:  true,
+			Color: theme.AccentColor,
+			Align: fyne.TextAlignTrailing,
+		})
 		d.Children = append([]fyne.CanvasObject{background, ring, number}, e.buildTextSegments()...)
 	}
 	d.OnMinSize = func() fyne.Size {

@@ -39,7 +39,13 @@ func TestGallery(t *testing.T) {
 		{"controls-mouse", i18n.Vietnamese, theme.Options{Mode: theme.Light, Mouse: true}, fyne.NewSize(1100, 900), controlsGallery},
 		{"states", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(800, 860), statesGallery},
 		{"states-mouse-dark", i18n.Vietnamese, theme.Options{Mode: theme.Dark, Mouse: true}, fyne.NewSize(800, 680), statesGallery},
-		{"states-high-contrast", i18n.Vietnamese, theme.Options{Mode: theme.Light, HighContrast: true}, fyne.NewSize(800, 860), statesGallery},
+		{
+			"states-high-contrast",
+			i18n.Vietnamese,
+			theme.Options{Mode: theme.Light, HighContrast: true},
+			fyne.NewSize(800, 860),
+			statesGallery,
+		},
 		{"reader-vi-light", i18n.Vietnamese, theme.Options{Mode: theme.Light}, fyne.NewSize(1180, 760), readerGallery},
 		{"reader-en-dark", i18n.English, theme.Options{Mode: theme.Dark}, fyne.NewSize(800, 600), readerGallery},
 	} {
@@ -82,17 +88,65 @@ func rowsGallery() fyne.CanvasObject {
 			widget.NewChip(i18n.T("meetings.open"), widget.ChipPositive),
 			widget.NewChip(i18n.T("agenda.done"), widget.ChipNeutral).WithIcon(icons.Check)),
 		widget.WithPadding(galleryGap, galleryGap, widget.Column(10,
-			widget.NewBanner(widget.BannerOffline, sampleText("Mất kết nối: ghi chú và phiếu được lưu trên máy, sẽ tự gửi khi có mạng", "No connection: notes and votes are kept on this device and sent when the network is back"), "", nil),
-			widget.NewBanner(widget.BannerReturnToPresenter, i18n.T("reader.presenter_on", 12), i18n.T("reader.back_to_presenter", 12), tap),
+			widget.NewBanner(
+				widget.BannerOffline,
+				sampleText(
+					"Mất kết nối: ghi chú và phiếu được lưu trên máy, sẽ tự gửi khi có mạng",
+					"No connection: notes and votes are kept on this device and sent when the network is back",
+				),
+				"",
+				nil,
+			),
+			widget.NewBanner(
+				widget.BannerReturnToPresenter,
+				i18n.T("reader.presenter_on", 12),
+				i18n.T("reader.back_to_presenter", 12),
+				tap,
+			),
 			widget.NewBanner(widget.BannerNotice, i18n.N("desk.lacking", 2), "", nil),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", ShowsCheckMark: true}, Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 3), ShowChevron: true}, tap),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", IsCurrent: true}, Title: "Nội dung trình Hội đồng nhân dân", Subtitle: "Sở Tài chính · " + i18n.N("agenda.documents", 4), Selected: true, ShowChevron: true,
-				Chips: []*widget.Chip{widget.NewChip(i18n.T("agenda.running"), widget.ChipAccent)}}, tap),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "7a"}, Title: longTitle, Subtitle: "Sở Khoa học và Công nghệ", ShowChevron: true,
-				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock), widget.NewChip(i18n.T("agenda.postponed"), widget.ChipNeutral)}}, tap),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: "Phòng họp B", Subtitle: i18n.T("join.silent"),
-				Chips: []*widget.Chip{widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)}}, nil),
-			widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "3"}, Title: "Đề án chuyển đổi số", Subtitle: "18/30 phút", Compact: true, Selected: true}, tap),
+			widget.NewCard(
+				widget.CardData{
+					Badge:       widget.Badge{Text: "1", ShowsCheckMark: true},
+					Title:       "Báo cáo tình hình kinh tế - xã hội tháng 11",
+					Subtitle:    "Sở Tài chính · " + i18n.N("agenda.documents", 3),
+					ShowChevron: true,
+				},
+				tap,
+			),
+			widget.NewCard(widget.CardData{
+				Badge:       widget.Badge{Text: "2", IsCurrent: true},
+				Title:       "Nội dung trình Hội đồng nhân dân",
+				Subtitle:    "Sở Tài chính · " + i18n.N("agenda.documents", 4),
+				Selected:    true,
+				ShowChevron: true,
+				Chips:       []*widget.Chip{widget.NewChip(i18n.T("agenda.running"), widget.ChipAccent)},
+			}, tap),
+			widget.NewCard(widget.CardData{
+				Badge:       widget.Badge{Text: "7a"},
+				Title:       longTitle,
+				Subtitle:    "Sở Khoa học và Công nghệ",
+				ShowChevron: true,
+				Chips: []*widget.Chip{
+					widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock),
+					widget.NewChip(i18n.T("agenda.postponed"), widget.ChipNeutral),
+				},
+			}, tap),
+			widget.NewCard(widget.CardData{
+				Badge:    widget.Badge{Icon: icons.Monitor},
+				Title:    "Phòng họp B",
+				Subtitle: i18n.T("join.silent"),
+				Chips:    []*widget.Chip{widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline)},
+			}, nil),
+			widget.NewCard(
+				widget.CardData{
+					Badge:    widget.Badge{Text: "3"},
+					Title:    "Đề án chuyển đổi số",
+					Subtitle: "18/30 phút",
+					Compact:  true,
+					Selected: true,
+				},
+				tap,
+			),
 			running, failed, done,
 		)),
 	))
@@ -107,7 +161,11 @@ func statesGallery() fyne.CanvasObject {
 	for kind, text := range []string{"Hạn chế", "Đã xác nhận", "Mới", "Hạn 30/12", "Quá hạn 1 ngày", "Mất kết nối", "Chung"} {
 		chips.Add(widget.NewChip(text, widget.ChipKind(kind)))
 	}
-	out := widget.Column(galleryGap, widget.NewTabs([]string{"Chương trình", "Thành phần", "Ghi chú của tôi", "Văn bản"}, 0, func(int) {}), chips)
+	out := widget.Column(
+		galleryGap,
+		widget.NewTabs([]string{"Chương trình", "Thành phần", "Ghi chú của tôi", "Văn bản"}, 0, func(int) {}),
+		chips,
+	)
 	for _, state := range []struct {
 		name  string
 		enter func(*widget.Pressable)
@@ -127,7 +185,15 @@ func statesGallery() fyne.CanvasObject {
 		rows.Add(row)
 	}
 	out.Add(rows)
-	out.Add(widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FilePenLine}, Title: "Dự thảo kết luận chờ duyệt", IsWaiting: true, ShowChevron: true}, func() {}))
+	out.Add(widget.NewCard(
+		widget.CardData{
+			Badge:       widget.Badge{Icon: icons.FilePenLine},
+			Title:       "Dự thảo kết luận chờ duyệt",
+			IsWaiting:   true,
+			ShowChevron: true,
+		},
+		func() {},
+	))
 	out.Add(widget.NewBanner(widget.BannerInfo, i18n.T("state.restricted_now"), "", nil))
 	out.Add(widget.NewBanner(widget.BannerSuccess, "Đã gửi ý kiến", "", nil))
 	out.Add(widget.NewBanner(widget.BannerError, i18n.Refusal("pdf_encrypted"), i18n.T("common.retry"), func() {}))
@@ -142,7 +208,11 @@ func TestGalleryMenu(t *testing.T) {
 		w.SetPadded(false)
 		w.Resize(fyne.NewSize(width, 600))
 		widget.ShowMenu(w.Canvas(), widget.MenuItem{Icon: icons.Bookmark, Label: "Đánh dấu trang"},
-			widget.MenuItem{Icon: icons.Download, Label: "Lưu bản có ghi chú", Run: func() { ranAfterClosing = w.Canvas().Overlays().Top() == nil }})
+			widget.MenuItem{
+				Icon:  icons.Download,
+				Label: "Lưu bản có ghi chú",
+				Run:   func() { ranAfterClosing = w.Canvas().Overlays().Top() == nil },
+			})
 		uitest.AssertSnapshot(t, "gallery/menu-"+name, w.Canvas(), nil)
 		uitest.TapText(w.Canvas(), "Lưu bản có ghi chú")
 		if !ranAfterClosing {
@@ -174,7 +244,9 @@ func controlsGallery() fyne.CanvasObject {
 		widget.NewText(i18n.T("join.title"), widget.StyleTitle),
 		widget.NewWrappingRow(12,
 			widget.NewButton(i18n.T("agenda.enter_presented"), widget.ButtonFilled, tap).WithHeight(widget.ButtonHeightLarge),
-			widget.NewButton(sampleText("Đăng ký phát biểu", "Ask for the floor"), widget.ButtonTinted, tap).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand),
+			widget.NewButton(sampleText("Đăng ký phát biểu", "Ask for the floor"), widget.ButtonTinted, tap).
+				WithHeight(widget.ButtonHeightLarge).
+				WithIcon(icons.Hand),
 			disabled,
 			widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, tap).WithIcon(icons.Trash2),
 			widget.NewButton(i18n.T("signin.not_me"), widget.ButtonPlain, tap)),
@@ -188,9 +260,25 @@ func controlsGallery() fyne.CanvasObject {
 			widget.NewChip(i18n.T("reader.shared_note"), widget.ChipSharedAnnotation)),
 		widget.Row(24, 1, widget.MaxWidth(340, pad), widget.Column(14, wrong, help,
 			widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("vote.chair.present"), widget.StyleSecondary),
-				widget.Row(10, 1, widget.NewText("17", widget.StyleLargeNumber), widget.NewText(sampleText("/ 19 thành viên", "of 19 members"), widget.StyleCardTitle.Colored(theme.SecondaryTextColor))),
-				bar, widget.NewText(sampleText("Đủ điều kiện tiến hành phiên họp (tối thiểu 13/19 thành viên)", "The meeting may be held (at least 13 of 19 members)"), widget.StyleSecondary.Colored(theme.PositiveColor)))))),
-		widget.EmptyState(icons.Wifi, i18n.T("join.none"), i18n.T("join.none_help"), widget.NewButton(sampleText("Nhập địa chỉ", "Enter address"), widget.ButtonTinted, tap)),
+				widget.Row(
+					10,
+					1,
+					widget.NewText("17", widget.StyleLargeNumber),
+					widget.NewText(sampleText("/ 19 thành viên", "of 19 members"), widget.StyleCardTitle.Colored(theme.SecondaryTextColor)),
+				),
+				bar, widget.NewText(
+					sampleText(
+						"Đủ điều kiện tiến hành phiên họp (tối thiểu 13/19 thành viên)",
+						"The meeting may be held (at least 13 of 19 members)",
+					),
+					widget.StyleSecondary.Colored(theme.PositiveColor),
+				))))),
+		widget.EmptyState(
+			icons.Wifi,
+			i18n.T("join.none"),
+			i18n.T("join.none_help"),
+			widget.NewButton(sampleText("Nhập địa chỉ", "Enter address"), widget.ButtonTinted, tap),
+		),
 	)))
 }
 
@@ -199,9 +287,34 @@ func readerGallery() fyne.CanvasObject {
 	tap := func() {}
 	view := pageview.NewPageView()
 	side := widget.NewScroll(widget.WithPadding(8, 0, widget.Column(4,
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "1", ShowsCheckMark: true}, Title: "Kinh tế - xã hội tháng 11", Subtitle: i18n.T("agenda.minutes_used", 42, 40), Compact: true}, tap),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "2", IsCurrent: true}, Title: longTitle, Subtitle: i18n.T("agenda.minutes_used", 18, 30), Compact: true, Selected: true}, tap),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Text: "3"}, Title: "Quy hoạch khu đô thị ven sông", Subtitle: i18n.T("agenda.minutes", 40), Compact: true}, tap))))
+		widget.NewCard(
+			widget.CardData{
+				Badge:    widget.Badge{Text: "1", ShowsCheckMark: true},
+				Title:    "Kinh tế - xã hội tháng 11",
+				Subtitle: i18n.T("agenda.minutes_used", 42, 40),
+				Compact:  true,
+			},
+			tap,
+		),
+		widget.NewCard(
+			widget.CardData{
+				Badge:    widget.Badge{Text: "2", IsCurrent: true},
+				Title:    longTitle,
+				Subtitle: i18n.T("agenda.minutes_used", 18, 30),
+				Compact:  true,
+				Selected: true,
+			},
+			tap,
+		),
+		widget.NewCard(
+			widget.CardData{
+				Badge:    widget.Badge{Text: "3"},
+				Title:    "Quy hoạch khu đô thị ven sông",
+				Subtitle: i18n.T("agenda.minutes", 40),
+				Compact:  true,
+			},
+			tap,
+		))))
 	column := pane.WithSidebar(view, side, 320)
 	bar := widget.WithPadding(12, 4, widget.NewWrappingRow(4,
 		widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.contents"), tap),
@@ -209,7 +322,11 @@ func readerGallery() fyne.CanvasObject {
 		widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), tap),
 		widget.NewText(i18n.T("reader.page_short", 4, 27), widget.StyleStrong),
 		widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), tap)))
-	frame := widget.NewTopMiddleBottomLayout(widget.NewTopBar(i18n.T("agenda.title"), tap, longTitle, widget.NewChip(i18n.T("reader.presenter_on", 12), widget.ChipNeutral)), column, bar)
+	frame := widget.NewTopMiddleBottomLayout(
+		widget.NewTopBar(i18n.T("agenda.title"), tap, longTitle, widget.NewChip(i18n.T("reader.presenter_on", 12), widget.ChipNeutral)),
+		column,
+		bar,
+	)
 	view.SetSource(blockingSource{}, 4)
 	pageViewsToClose = append(pageViewsToClose, view)
 	return frame
@@ -241,8 +358,13 @@ func TestGalleryDialog(t *testing.T) {
 	w := test.NewTempWindow(t, rowsGallery())
 	w.SetPadded(false)
 	w.Resize(fyne.NewSize(800, 520))
-	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("chair.close_ask"), HelpText: i18n.T("chair.close_help"),
-		YesLabel: i18n.T("chair.close_meeting"), NoLabel: i18n.T("common.cancel"), Destructive: true}, nil)
+	sheet := widget.NewConfirmDialog(widget.Confirmation{
+		Title:       i18n.T("chair.close_ask"),
+		HelpText:    i18n.T("chair.close_help"),
+		YesLabel:    i18n.T("chair.close_meeting"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, nil)
 	sheet.ShowOn(w.Canvas())
 	uitest.AssertSnapshot(t, "gallery/sheet", w.Canvas(), nil)
 }

@@ -156,7 +156,10 @@ func (t *Toast) shortMessage(width float32) *ShortMessage {
 		m.set(b, b.text.text, short)
 		m.OnPress = func() {
 			if c := fyne.CurrentApp().Driver().CanvasForObject(m); c != nil {
-				NewConfirmDialog(Confirmation{Title: b.text.text, YesLabel: b.action.label, NoLabel: i18n.T("common.close")}, b.action.OnTapped).ShowOn(c)
+				NewConfirmDialog(
+					Confirmation{Title: b.text.text, YesLabel: b.action.label, NoLabel: i18n.T("common.close")},
+					b.action.OnTapped,
+				).ShowOn(c)
 			}
 		}
 	}

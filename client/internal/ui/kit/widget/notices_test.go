@@ -96,25 +96,50 @@ func TestDoubleClickLeavesItsMenuOpen(t *testing.T) {
 func TestGalleryPage(t *testing.T) {
 	entries := []pane.NavigationEntry{{Icon: icons.House, Label: "Trang chủ", Count: 3, IsFrequent: true},
 		{Icon: icons.Calendar, Label: "Phiên họp", IsSelected: true, IsFrequent: true}, {Icon: icons.Library, Label: "Thư viện"}}
-	for name, form := range map[string]pane.NavigationForm{"rail": pane.NavigationRail, "sidebar": pane.NavigationSidebar, "phone": pane.NavigationBottomBar} {
+	for name, form := range map[string]pane.NavigationForm{
+		"rail":    pane.NavigationRail,
+		"sidebar": pane.NavigationSidebar,
+		"phone":   pane.NavigationBottomBar,
+	} {
 		size := fyne.NewSize(1024, 480)
 		if form == pane.NavigationBottomBar {
 			size.Width = 360
 		}
 		var toast *widget.Toast
-		c := showInWindow(t, theme.Options{Mode: theme.Light, Mouse: form == pane.NavigationSidebar}, size, func(c fyne.Canvas) fyne.CanvasObject {
-			header := widget.PageHeader{Title: "Phiên họp thường kỳ tháng 12", Subtitle: "Thứ Hai, 28/12/2026", Menu: make([]widget.MenuItem, 1),
-				Actions: []fyne.CanvasObject{widget.NewButton("Tôi có mặt", widget.ButtonFilled, nil)},
-				Tabs:    []string{"Chương trình", "Thành phần"}, IsCompact: form == pane.NavigationBottomBar}.Build(c)
-			bar := pane.NewNavigation(pane.NavigationModel{Form: form, Size: size, Office: "UBND thành phố Hải Lam", Entries: entries,
-				Account: pane.NavigationEntry{Icon: icons.CircleUser, Label: "Thước"}}, c, nil)
-			page := widget.NewTopMiddleBottomLayout(header, widget.Column(0), bar)
-			if form != pane.NavigationBottomBar {
-				page = container.NewBorder(nil, nil, container.NewGridWrap(fyne.NewSize(form.Thickness(), size.Height), bar), nil, widget.Column(0, header))
-			}
-			toast = widget.NewToast(page)
-			return toast.Object()
-		})
+		c := showInWindow(
+			t,
+			theme.Options{Mode: theme.Light, Mouse: form == pane.NavigationSidebar},
+			size,
+			func(c fyne.Canvas) fyne.CanvasObject {
+				header := widget.PageHeader{
+					Title:     "Phiên họp thường kỳ tháng 12",
+					Subtitle:  "Thứ Hai, 28/12/2026",
+					Menu:      make([]widget.MenuItem, 1),
+					Actions:   []fyne.CanvasObject{widget.NewButton("Tôi có mặt", widget.ButtonFilled, nil)},
+					Tabs:      []string{"Chương trình", "Thành phần"},
+					IsCompact: form == pane.NavigationBottomBar,
+				}.Build(c)
+				bar := pane.NewNavigation(pane.NavigationModel{
+					Form:    form,
+					Size:    size,
+					Office:  "UBND thành phố Hải Lam",
+					Entries: entries,
+					Account: pane.NavigationEntry{Icon: icons.CircleUser, Label: "Thước"},
+				}, c, nil)
+				page := widget.NewTopMiddleBottomLayout(header, widget.Column(0), bar)
+				if form != pane.NavigationBottomBar {
+					page = container.NewBorder(
+						nil,
+						nil,
+						container.NewGridWrap(fyne.NewSize(form.Thickness(), size.Height), bar),
+						nil,
+						widget.Column(0, header),
+					)
+				}
+				toast = widget.NewToast(page)
+				return toast.Object()
+			},
+		)
 		toast.Show(widget.NewBanner(widget.BannerSuccess, "Đã gửi ý kiến", "", nil))
 		uitest.AssertSnapshot(t, "gallery-page-"+name, c, nil)
 	}
@@ -132,8 +157,10 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 		list.Move(fyne.NewPos(800, 0)) // where an earlier layout left it
 		summary = widget.NewNoticeSummary()
 		page = widget.WithNotices(list, notices)
-		return container.NewStack(widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: "Phiên họp thường kỳ tháng 12 năm 2026"}.Build(c), page, nil),
-			container.NewWithoutLayout(summary))
+		return container.NewStack(
+			widget.NewTopMiddleBottomLayout(widget.PageHeader{Title: "Phiên họp thường kỳ tháng 12 năm 2026"}.Build(c), page, nil),
+			container.NewWithoutLayout(summary),
+		)
 	})
 	expect := func(step string, hasSummary, hasNotices bool) {
 		t.Helper()

@@ -39,7 +39,8 @@ type PageHeader struct {
 // minWidthForTitleBesideButtons is at 100 % scale. Only a phone with large text is narrower.
 const minWidthForTitleBesideButtons = 260
 
-// Build returns the header. Its menu opens on c, which may be nil if that is not known yet. A title of more than two lines is clamped, and the menu shows it whole.
+// Build returns the header. Its menu opens on c, which may be nil if that is not known yet. A title of more than two
+// lines is clamped, and the menu shows it whole.
 func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	var header *Panel
 	style := StyleTitle

@@ -82,7 +82,12 @@ type ProgressRow struct {
 
 // NewProgressRow creates a row with zero progress.
 func NewProgressRow(icon icons.Name, title string) *ProgressRow {
-	r := &ProgressRow{icon: icon, title: NewText(title, StyleBody), detail: NewText("", StyleSecondary), bar: NewProgressBar()}
+	r := &ProgressRow{
+		icon:   icon,
+		title:  NewText(title, StyleBody),
+		detail: NewText("", StyleSecondary),
+		bar:    NewProgressBar(),
+	}
 	r.cancelButton = NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
 	r.retryButton = NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
 	r.ExtendBaseWidget(r)
@@ -96,7 +101,12 @@ func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) 
 	if same && r.button() == r.visibleButton {
 		return
 	}
-	color := map[ProgressState]fyne.ThemeColorName{Running: theme.AccentColor, Done: theme.PositiveColor, Failed: theme.NegativeColor, Warning: theme.NoticeColor}[state]
+	color := map[ProgressState]fyne.ThemeColorName{
+		Running: theme.AccentColor,
+		Done:    theme.PositiveColor,
+		Failed:  theme.NegativeColor,
+		Warning: theme.NoticeColor,
+	}[state]
 	r.bar.Set(fraction, color)
 	r.detail.SetText(detail)
 	r.visibleButton = r.button()
@@ -118,8 +128,9 @@ func (r *ProgressRow) button() *IconButton {
 type progressMetrics struct {
 	textX, textWidth          float32
 	titleHeight, detailHeight float32
-	headerHeight              float32 // height of the icon and button, plus the gap, when they are above the text; 0 when they are beside it
-	height                    float32
+	// height of the icon and button, plus the gap, when they are above the text; 0 when they are beside it
+	headerHeight float32
+	height       float32
 }
 
 func (r *ProgressRow) measure(width float32) progressMetrics {

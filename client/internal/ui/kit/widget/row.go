@@ -79,7 +79,11 @@ func (l *rowLayout) mustWrap(objects []fyne.CanvasObject, width float32) bool {
 const halfMinStretchWidth = 60
 
 // arrangeWrapped puts the stretching object on its own line, and flows the others before and after it.
-func (l *rowLayout) arrangeWrapped(objects []fyne.CanvasObject, width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
+func (l *rowLayout) arrangeWrapped(
+	objects []fyne.CanvasObject,
+	width float32,
+	place func(o fyne.CanvasObject, x, y, w, h float32),
+) float32 {
 	gap, y := theme.Scaled(min(l.gap, 8)), float32(0)
 	below := func(part []fyne.CanvasObject) {
 		if naturalFlowWidth(part, 0) == 0 {

@@ -17,9 +17,13 @@ func TestMinimumTouchTargets(t *testing.T) {
 	for _, scale := range []float32{1, 1.5, 2} {
 		theme.Apply(app, theme.Options{Scale: scale})
 		for name, o := range map[string]fyne.CanvasObject{
-			"button": widget.NewButton("A", widget.ButtonTinted, nil), "icon": widget.NewIconButton("x", "", nil), "icon with word": widget.NewIconButton("x", "Xóa", nil),
-			"card": widget.NewCard(widget.CardData{Title: "A"}, nil), "compact card": widget.NewCard(widget.CardData{Title: "A", Compact: true}, nil),
-			"choice": input.NewChoice([]string{"A", "B"}, 0, nil), "field": input.NewTextField("", ""),
+			"button":         widget.NewButton("A", widget.ButtonTinted, nil),
+			"icon":           widget.NewIconButton("x", "", nil),
+			"icon with word": widget.NewIconButton("x", "Xóa", nil),
+			"card":           widget.NewCard(widget.CardData{Title: "A"}, nil),
+			"compact card":   widget.NewCard(widget.CardData{Title: "A", Compact: true}, nil),
+			"choice":         input.NewChoice([]string{"A", "B"}, 0, nil),
+			"field":          input.NewTextField("", ""),
 		} {
 			if m := o.MinSize(); m.Height < theme.MinTouchTarget*scale || m.Width < theme.MinTouchTarget*scale {
 				t.Errorf("%s at %g: %v", name, scale, m)

@@ -56,8 +56,13 @@ type Page struct {
 
 func newAgendaPage(a *Area, meetingID string) *Page {
 	a.Device.OpenMeeting(meetingID)
-	return &Page{Area: a, MeetingID: meetingID, list: newItemList(), scroll: pane.NewScroll(),
-		floorControls: a.NewFloorControls(meetingID)}
+	return &Page{
+		Area:          a,
+		MeetingID:     meetingID,
+		list:          newItemList(),
+		scroll:        pane.NewScroll(),
+		floorControls: a.NewFloorControls(meetingID),
+	}
 }
 
 // Place implements shell.PlacedView.
@@ -196,7 +201,12 @@ func (v *Page) buildNotices() []fyne.CanvasObject {
 	state := ""
 	switch m := v.view; {
 	case m.CancellationReason != "":
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.Join(": ", i18n.T("schedule.cancelled"), m.CancellationReason), "", nil))
+		out = append(out, widget.NewBanner(
+			widget.BannerError,
+			i18n.Join(": ", i18n.T("schedule.cancelled"), m.CancellationReason),
+			"",
+			nil,
+		))
 	case !m.BreakEndsAt.IsZero():
 		state = i18n.T("meetings.paused_until", datefmt.Time(m.BreakEndsAt.Local()))
 	case m.Phase == meeting.Paused:

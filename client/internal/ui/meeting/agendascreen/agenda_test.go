@@ -65,7 +65,11 @@ func TestCheckInWithOneTap(t *testing.T) {
 	if s.ShowsText(i18n.T("attendance.title")) {
 		t.Error("a delegate is offered the attendance list")
 	}
-	f.MeetingView.CheckIn = agenda.CheckInStatus{CanCheckIn: true, Presence: attendance.Present, Since: time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local)}
+	f.MeetingView.CheckIn = agenda.CheckInStatus{
+		CanCheckIn: true,
+		Presence:   attendance.Present,
+		Since:      time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local),
+	}
 	s.Update()
 	if s.ShowsText(i18n.T("attendance.i_am_here")) || !s.ShowsText(i18n.T("attendance.noted", "07:52")) {
 		t.Error("the check-in is not confirmed")

@@ -19,8 +19,16 @@ func fakeWithLongAgenda() *screentest.Fake {
 	f.MeetingView.Items = nil
 	for i := range 40 {
 		id := meeting.ItemID(fmt.Sprint("i", i))
-		f.MeetingView.Items = append(f.MeetingView.Items, agenda.ItemRow{ID: id, Number: fmt.Sprint(i + 1), Title: strings.Repeat("Tờ trình dự thảo Nghị quyết ", 5),
-			Unit: "Sở Tài chính", State: meeting.Waiting, StateTranslationKey: "agenda.planned", CanReadDocuments: true, Documents: screentest.SampleDocuments(id)})
+		f.MeetingView.Items = append(f.MeetingView.Items, agenda.ItemRow{
+			ID:                  id,
+			Number:              fmt.Sprint(i + 1),
+			Title:               strings.Repeat("Tờ trình dự thảo Nghị quyết ", 5),
+			Unit:                "Sở Tài chính",
+			State:               meeting.Waiting,
+			StateTranslationKey: "agenda.planned",
+			CanReadDocuments:    true,
+			Documents:           screentest.SampleDocuments(id),
+		})
 	}
 	return f
 }

@@ -18,7 +18,11 @@ func (a *Area) AddCheckInPrompt(pending func() string) {
 		label := i18n.T(string(stepCheckIn))
 		return widget.NewPanel(widget.Column(10,
 			widget.NewText(title, widget.StyleStrong),
-			widget.NewWrappingRow(theme.Gap, widget.NewButton(label, widget.ButtonFilled, checkIn), widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone)),
+			widget.NewWrappingRow(
+				theme.Gap,
+				widget.NewButton(label, widget.ButtonFilled, checkIn),
+				widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone),
+			),
 		)).WithColors(theme.NoticeBackground, theme.BorderColor).WithSummary(widget.NewBanner(widget.BannerNotice, title, label, checkIn))
 	})
 }

@@ -83,9 +83,28 @@ func (v *Page) deskTab() pane.Tab {
 func (v *Page) deskModel() any {
 	m, step := v.view, v.deskStep()
 	v.serviceCalls = v.ServiceCallSection(v.MeetingID)
-	model := []any{m.Title, m.Phase, m.PhaseTranslationKey, m.BodyName, m.ParticipantCount, scheduleText(m), m.BreakEndsAt, m.CurrentItemHidden,
-		m.Status.ConnState, m.Status.CacheFailing, len(v.Shell.StatusBanners(m.Status)), nextStep(m), v.tab, step.Label, step.Missing, step.Run == nil,
-		v.serviceCalls.Model, v.floorControls.Model(), v.Requests.Announcements(v.MeetingID), v.Shell.Window.Canvas().Size().Width}
+	model := []any{
+		m.Title,
+		m.Phase,
+		m.PhaseTranslationKey,
+		m.BodyName,
+		m.ParticipantCount,
+		scheduleText(m),
+		m.BreakEndsAt,
+		m.CurrentItemHidden,
+		m.Status.ConnState,
+		m.Status.CacheFailing,
+		len(v.Shell.StatusBanners(m.Status)),
+		nextStep(m),
+		v.tab,
+		step.Label,
+		step.Missing,
+		step.Run == nil,
+		v.serviceCalls.Model,
+		v.floorControls.Model(),
+		v.Requests.Announcements(v.MeetingID),
+		v.Shell.Window.Canvas().Size().Width,
+	}
 	if m.Status.ConnState == session.ConnOffline { // the banner counts them
 		model = append(model, m.Status.PendingCommands)
 	}

@@ -34,13 +34,29 @@ func deskCase(name string, view func() desk.MeetingEditorView, tab Tab) (screent
 	o := screentest.VietnameseOptions(1)
 	d.InvitationEmails = desktest.SampleInvitations()
 	o.Preferences.Mouse = true
-	o.Consoles.MeetingDesk = func(id string, _ fyne.Window, nav shell.NavigationCallbacks, show func(pane.Tab), _ func() bool) shell.MeetingDesk {
-		return deskscreen.New(deskscreen.Services{Device: d, Drafts: d, Rules: d, Units: d,
+	o.Consoles.MeetingDesk = func(
+		id string,
+		_ fyne.Window,
+		nav shell.NavigationCallbacks,
+		show func(pane.Tab),
+		_ func() bool,
+	) shell.MeetingDesk {
+		return deskscreen.New(deskscreen.Services{
+			Device:       d,
+			Drafts:       d,
+			Rules:        d,
+			Units:        d,
 			MeetingForms: meetingform.Services{Device: d, MeetingAdmin: d, RoomAdmin: d},
-			Editor: editor.Services{Agenda: d, Commands: d, MeetingAdmin: d, RoomAdmin: d,
+			Editor: editor.Services{
+				Agenda:       d,
+				Commands:     d,
+				MeetingAdmin: d,
+				RoomAdmin:    d,
 				Documents:    documents.Services{MeetingAdmin: d, Reader: d, RoomAdmin: d, Library: &d.Library},
 				Participants: participants.Services{Agenda: d, MeetingAdmin: d, RoomAdmin: d},
-				Invitations:  invitations.Services{Agenda: d, Official: d}}},
+				Invitations:  invitations.Services{Agenda: d, Official: d},
+			},
+		},
 			id, deskscreen.Options{NavigationCallbacks: nav, ShowTab: show, Files: desktest.DialogWithTwoFiles})
 	}
 	fake := func() *screentest.Fake {
@@ -77,12 +93,18 @@ func TestSecretaryAlwaysHasOneNextStep(t *testing.T) {
 		phase meeting.Phase
 		key   string
 		tab   Tab
-	}{{meeting.Draft, "desk.step_send", TabInvitation}, {meeting.Published, "attendance.title", TabProceedings}, {meeting.Open, "desk.step_record", TabProceedings}} {
+	}{
+		{meeting.Draft, "desk.step_send", TabInvitation},
+		{meeting.Published, "attendance.title", TabProceedings},
+		{meeting.Open, "desk.step_record", TabProceedings},
+	} {
 		page := s.TopView().(*Page)
 		s.Fake.MeetingView.Phase = step.phase
 		d.View.Phase = step.phase
 		page.ShowTab(TabAgenda)
-		filled := slices.DeleteFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool { return b.Kind() != widget.ButtonFilled })
+		filled := slices.DeleteFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool {
+			return b.Kind() != widget.ButtonFilled
+		})
 		if len(filled) != 1 || filled[0].Label() != i18n.T("desk.next_step", i18n.T(step.key)) {
 			t.Fatalf("%s: %d filled buttons, want only %q", step.phase, len(filled), i18n.T(step.key))
 		}

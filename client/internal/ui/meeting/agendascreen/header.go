@@ -174,7 +174,11 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 				slices.Reverse(buttons)
 			}
 		}
-		footer = widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(10, 10, pane.EqualColumnsOrStack(10, 150, buttons...))))
+		footer = widget.NewBar(widget.Column(
+			0,
+			widget.Divider(),
+			widget.WithPadding(10, 10, pane.EqualColumnsOrStack(10, 150, buttons...)),
+		))
 	}
 	return v.Shell.Header(h), footer
 }

@@ -29,7 +29,10 @@ func (v *Page) buildItem() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.Column(2,
 		widget.NewText(itemCaption(i), widget.StyleSecondary), widget.NewText(display.ItemTitle(i), widget.StyleCardTitle))}
 	if i.ReasonPostponedOrWithdrawn != "" {
-		objects = append(objects, widget.NewText(i18n.Join(": ", i18n.T(i.StateTranslationKey), i.ReasonPostponedOrWithdrawn), widget.StyleBody))
+		objects = append(objects, widget.NewText(
+			i18n.Join(": ", i18n.T(i.StateTranslationKey), i.ReasonPostponedOrWithdrawn),
+			widget.StyleBody,
+		))
 	}
 	objects = append(objects, v.buildDocuments(i)...)
 	objects = append(objects, v.speakingNote.Draw()...)
@@ -144,8 +147,14 @@ func itemTimeLeft(item agenda.ItemRow) string {
 
 // voteCard builds the card of a vote. It shows the question, the result, or that the user is asked for a written opinion.
 func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: v.ResultAnnounced && !v.Verdict.IsNotAdopted() || v.UserGaveOpinion && !v.IsUnsent},
-		Title: display.TruncateForPreview(v.Question), ShowChevron: true}
+	data := widget.CardData{
+		Badge: widget.Badge{
+			Icon:           icons.Vote,
+			ShowsCheckMark: v.ResultAnnounced && !v.Verdict.IsNotAdopted() || v.UserGaveOpinion && !v.IsUnsent,
+		},
+		Title:       display.TruncateForPreview(v.Question),
+		ShowChevron: true,
+	}
 	switch {
 	case v.IsUndecided:
 		data.Title = i18n.Join(": ", i18n.T("vote.title"), data.Title)

@@ -143,15 +143,25 @@ func (v *Page) buildList() fyne.CanvasObject {
 
 func (v *Page) buildDocumentLinks(i agenda.ItemRow) (out []fyne.CanvasObject) {
 	for _, d := range i.Documents[:min(len(i.Documents), maxListedDocuments)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Compact: true, ClampsTitle: true}
+		data := widget.CardData{
+			Badge:       widget.Badge{Icon: icons.FileText},
+			Title:       d.Title,
+			Compact:     true,
+			ClampsTitle: true,
+		}
 		out = append(out, widget.Indent(subItemIndent, widget.NewCard(data, func() { v.OpenDocument(v.MeetingID, d) })))
 	}
 	return out
 }
 
 func newRowModel(i agenda.ItemRow, start time.Time, isSelected bool) rowModel {
-	m := rowModel{title: display.ItemTitle(i), subtitle: itemSummary(i), isSelected: isSelected, isSubItem: i.Parent != "",
-		badge: widget.Badge{Text: i.Number, ShowsCheckMark: i.State == meeting.Done}}
+	m := rowModel{
+		title:      display.ItemTitle(i),
+		subtitle:   itemSummary(i),
+		isSelected: isSelected,
+		isSubItem:  i.Parent != "",
+		badge:      widget.Badge{Text: i.Number, ShowsCheckMark: i.State == meeting.Done},
+	}
 	if !start.IsZero() {
 		m.subtitle = display.JoinWithDots(datefmt.Time(start.Local()), m.subtitle)
 	}
@@ -170,7 +180,14 @@ func newRowModel(i agenda.ItemRow, start time.Time, isSelected bool) rowModel {
 }
 
 func (m rowModel) build(onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: m.badge, Title: m.title, Subtitle: m.subtitle, Selected: m.isSelected, Compact: true, ClampsTitle: true}
+	data := widget.CardData{
+		Badge:       m.badge,
+		Title:       m.title,
+		Subtitle:    m.subtitle,
+		Selected:    m.isSelected,
+		Compact:     true,
+		ClampsTitle: true,
+	}
 	if m.chipKey != "" {
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T(m.chipKey), m.chipKind)}
 	}
@@ -187,7 +204,8 @@ func itemSummary(i agenda.ItemRow) string {
 	case i.State != meeting.Waiting && i.State != meeting.Done:
 	case i.Restricted && i.Title != "":
 		return i18n.T("state.restricted")
-	case i.State == meeting.Waiting && (i.Kind == meeting.ItemVote || slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided })):
+	case i.State == meeting.Waiting &&
+		(i.Kind == meeting.ItemVote || slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided })):
 		return i18n.T("vote.title")
 	case i.PlannedTime > 0:
 		return i18n.T("agenda.minutes", int(i.PlannedTime/time.Minute))

@@ -118,6 +118,10 @@ func (a *Area) openAbsenceForm(meetingID string, reply meeting.RSVPReply) {
 		return true
 	}
 	title, _ := display.InvitationReplyLabel(reply)
-	a.Shell.ShowForm(shell.FormDialog{Title: title, SubmitLabel: i18n.T("common.send"), Submit: submit,
-		Objects: append(objects, reason, display.AbsenceReasonButtons(reason.SetText))})
+	a.Shell.ShowForm(shell.FormDialog{
+		Title:       title,
+		SubmitLabel: i18n.T("common.send"),
+		Submit:      submit,
+		Objects:     append(objects, reason, display.AbsenceReasonButtons(reason.SetText)),
+	})
 }

@@ -32,7 +32,12 @@ func chooseReply(s *screentest.Harness, key string) {
 }
 
 func TestAcceptInvitation(t *testing.T) {
-	s := screentest.New(t, fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s := screentest.New(
+		t,
+		fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}),
+		screentest.VietnameseOptions(1),
+		screentest.TabletSize,
+	)
 	s.OpenAgenda("m")
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("rsvp.title"))
@@ -42,7 +47,12 @@ func TestAcceptInvitation(t *testing.T) {
 
 // The form sends nothing while the required field is empty. If the reply is refused, the form keeps the typed text.
 func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
-	s := screentest.New(t, fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.PhoneSize)
+	s := screentest.New(
+		t,
+		fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}),
+		screentest.VietnameseOptions(1),
+		screentest.PhoneSize,
+	)
 	chooseReply(s, "rsvp.absent")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
@@ -120,7 +130,11 @@ func TestInvitationReplyDraftIsKeptAfterRestart(t *testing.T) {
 
 func fakeWithRescheduledMeeting() *screentest.Fake {
 	f := screentest.FakeBeforeMeeting(agenda.InvitationStatus{CanAnswer: true})()
-	f.MeetingView.Rescheduled = meeting.RescheduleRecord{At: screentest.SampleMeetingTime, Starts: f.MeetingView.Starts.AddDate(0, 0, -2), Reason: "Chủ tọa đi công tác"}
+	f.MeetingView.Rescheduled = meeting.RescheduleRecord{
+		At:     screentest.SampleMeetingTime,
+		Starts: f.MeetingView.Starts.AddDate(0, 0, -2),
+		Reason: "Chủ tọa đi công tác",
+	}
 	return f
 }
 

@@ -151,7 +151,12 @@ func (v *Page) documentsTab() display.Section {
 }
 
 func (v *Page) linkCard(icon icons.Name, titleKey, subtitle string, open func(meetingID string)) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: i18n.T(titleKey), Subtitle: subtitle, ShowChevron: true}
+	data := widget.CardData{
+		Badge:       widget.Badge{Icon: icon},
+		Title:       i18n.T(titleKey),
+		Subtitle:    subtitle,
+		ShowChevron: true,
+	}
 	return widget.NewCard(data, func() { open(v.MeetingID) })
 }
 

@@ -13,7 +13,13 @@ import (
 // When the chair's device goes offline, users who can continue the meeting are prompted on every screen.
 func TestAbsentChairPrompt(t *testing.T) {
 	f := screentest.SignedInFake()
-	a := chair.ChairAbsence{Meeting: "m", MeetingTitle: "Phiên họp thường kỳ tháng 11", ItemNumber: "2", ChairName: "Nguyễn Văn Minh", Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	a := chair.ChairAbsence{
+		Meeting:      "m",
+		MeetingTitle: "Phiên họp thường kỳ tháng 11",
+		ItemNumber:   "2",
+		ChairName:    "Nguyễn Văn Minh",
+		Since:        time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local),
+	}
 	f.ChairAbsenceToReturn = a
 	o := screentest.VietnameseOptions(1)
 	o.Consoles = shell.ConsoleConstructors{}

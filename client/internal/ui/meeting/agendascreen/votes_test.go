@@ -27,13 +27,41 @@ func fakeWithVotes() *screentest.Fake {
 	}
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
-	result := poll.Result{Rule: rule, Members: 19, Present: 17, Cast: 17, For: 12, Base: 19, Needed: 10, Verdict: poll.Passed, Reason: poll.Majority,
-		Options: []poll.OptionResult{{Count: 12}, {Count: 3}, {Count: 2}}}
+	result := poll.Result{
+		Rule:    rule,
+		Members: 19,
+		Present: 17,
+		Cast:    17,
+		For:     12,
+		Base:    19,
+		Needed:  10,
+		Verdict: poll.Passed,
+		Reason:  poll.Majority,
+		Options: []poll.OptionResult{{Count: 12}, {Count: 3}, {Count: 2}},
+	}
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
-	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", ResultAnnounced: true, Verdict: poll.Passed, ResultText: result.VerdictSentence(p)}}
+	f.MeetingView.Items[0].Votes = []agenda.ItemVote{
+		{
+			VoteRef:         at("past"),
+			Question:        "Thông qua báo cáo tình hình kinh tế - xã hội",
+			ResultAnnounced: true,
+			Verdict:         poll.Passed,
+			ResultText:      result.VerdictSentence(p),
+		},
+	}
 	f.MeetingView.Items[2].Votes = []agenda.ItemVote{
-		{VoteRef: at("asked"), Question: "Cho ý kiến dự thảo Nghị quyết", NeedsOpinion: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
-		{VoteRef: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), UserGaveOpinion: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
+		{
+			VoteRef:      at("asked"),
+			Question:     "Cho ý kiến dự thảo Nghị quyết",
+			NeedsOpinion: true,
+			Deadline:     screentest.SampleMeetingTime.AddDate(0, 0, 3),
+		},
+		{
+			VoteRef:         at("answered"),
+			Question:        strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20),
+			UserGaveOpinion: true,
+			Deadline:        screentest.SampleMeetingTime.AddDate(0, 0, 3),
+		},
 	}
 	return f
 }
@@ -52,7 +80,15 @@ func tapCardsWithTitlePrefix(s *screentest.Harness, title string) (n int) {
 
 func TestTapOnVoteCardOpensVote(t *testing.T) {
 	over := &screentest.FakeBallotOverlay{}
-	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: shell.ConsoleConstructors{Ballot: over.Factory}}, screentest.TabletSize)
+	s := screentest.New(
+		t,
+		fakeWithVotes(),
+		shell.Options{
+			Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1},
+			Consoles:    shell.ConsoleConstructors{Ballot: over.Factory},
+		},
+		screentest.TabletSize,
+	)
 	s.OpenAgenda("m")
 	for i, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
 		areaUnderTest(s).OpenItem("m", []meeting.ItemID{"i1", "i3", "i3"}[i])
@@ -66,7 +102,12 @@ func TestTapOnVoteCardOpensVote(t *testing.T) {
 }
 
 func TestVoteCardsWorkWithoutBallotOverlay(t *testing.T) {
-	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.TabletSize)
+	s := screentest.New(
+		t,
+		fakeWithVotes(),
+		shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}},
+		screentest.TabletSize,
+	)
 	areaUnderTest(s).OpenItem("m", "i1")
 	tapCardsWithTitlePrefix(s, "Thông qua báo cáo") // must not panic without a ballot overlay
 }
@@ -83,7 +124,12 @@ func TestVoteScreenshots(t *testing.T) {
 		{"agenda-votes-phone-en", i18n.English, theme.Dark, screentest.PhoneSize},
 	} {
 		t.Run(p.name, func(t *testing.T) {
-			s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: p.language, Mode: p.mode, Scale: 1}}, p.size)
+			s := screentest.New(
+				t,
+				fakeWithVotes(),
+				shell.Options{Preferences: shell.Preferences{Language: p.language, Mode: p.mode, Scale: 1}},
+				p.size,
+			)
 			areaUnderTest(s).OpenItem("m", "i3")
 			s.AssertScreenshot(p.name)
 		})
@@ -91,7 +137,12 @@ func TestVoteScreenshots(t *testing.T) {
 	t.Run("meetings-asked-vi", func(t *testing.T) {
 		f := screentest.SignedInFake()
 		f.MeetingsView = screentest.SampleMeetings()
-		s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.TabletSize)
+		s := screentest.New(
+			t,
+			f,
+			shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}},
+			screentest.TabletSize,
+		)
 		s.AssertScreenshot("meetings-asked-vi")
 	})
 }

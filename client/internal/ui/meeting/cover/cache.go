@@ -68,7 +68,13 @@ func (c *Cache) New(meetingID string, d agenda.DocumentRow, size fyne.Size, onTa
 }
 
 // NewWithCaption is like New, and adds a caption below the cover that is part of the same control.
-func (c *Cache) NewWithCaption(meetingID string, d agenda.DocumentRow, size fyne.Size, caption fyne.CanvasObject, onTap func()) fyne.CanvasObject {
+func (c *Cache) NewWithCaption(
+	meetingID string,
+	d agenda.DocumentRow,
+	size fyne.Size,
+	caption fyne.CanvasObject,
+	onTap func(),
+) fyne.CanvasObject {
 	v := newView(d, size, onTap)
 	if caption != nil {
 		v.title = ""

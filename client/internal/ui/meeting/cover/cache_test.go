@@ -53,7 +53,10 @@ func TestProtectedDocumentsAreNeverLoaded(t *testing.T) {
 func TestImageIsDroppedWithAccessOrOnClear(t *testing.T) {
 	source := &fakeSource{}
 	c, deliver := newTestCache(t, source)
-	for _, drop := range []func(){c.Clear, func() { source.isGone = true; c.Update() }} {
+	for _, drop := range []func(){c.Clear, func() {
+		source.isGone = true
+		c.Update()
+	}} {
 		v := show(c, agenda.DocumentRow{})
 		size := v.MinSize()
 		deliver()

@@ -28,7 +28,13 @@ type view struct {
 }
 
 func newView(d agenda.DocumentRow, size fyne.Size, onTap func()) *view {
-	v := &view{title: d.Title, size: size, placeholder: icons.FileText, picture: &canvas.Image{}, caption: widget.Column(0)}
+	v := &view{
+		title:       d.Title,
+		size:        size,
+		placeholder: icons.FileText,
+		picture:     &canvas.Image{},
+		caption:     widget.Column(0),
+	}
 	if d.Handling.IsConfidential() {
 		v.placeholder = icons.Lock
 	}

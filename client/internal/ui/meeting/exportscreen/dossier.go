@@ -42,7 +42,12 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 	for _, years := range []int{70, 50, 30, 20, 10} {
 		labels = append(labels, i18n.T("export.years", years))
 	}
-	retention := input.NewDropDown(i18n.T("export.retention"), input.MenuLabels(labels...), min(max(last.Retention, 1), protocol.MaxRetention)-1, nil)
+	retention := input.NewDropDown(
+		i18n.T("export.retention"),
+		input.MenuLabels(labels...),
+		min(max(last.Retention, 1), protocol.MaxRetention)-1,
+		nil,
+	)
 	objects := warningBanners(contents.Warnings, "export.expect.")
 	if len(t.missing) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("export.lacks", i18n.Join("; ", t.missing...)), "", nil))
@@ -78,7 +83,10 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 }
 
 // addDocumentFields adds the number, date, issuer and subject of each document to a form. values returns them as the user has left them.
-func addDocumentFields(f *form.Form, documents []protocol.DossierDocument) (objects []fyne.CanvasObject, values func() []protocol.DossierDocument) {
+func addDocumentFields(
+	f *form.Form,
+	documents []protocol.DossierDocument,
+) (objects []fyne.CanvasObject, values func() []protocol.DossierDocument) {
 	inputs := make([]struct{ number, date, issuer, subject *form.Input }, len(documents))
 	for i, d := range documents {
 		if i == 0 {
@@ -103,11 +111,21 @@ func addDocumentFields(f *form.Form, documents []protocol.DossierDocument) (obje
 		if d.Version > 0 {
 			d.Title = i18n.T("export.document_version", d.Title, d.Version)
 		}
-		objects = append(objects, widget.NewText(d.Title, widget.StyleStrong), form.NewFieldPair(in.number.Field, in.date.Field), in.issuer.Field, in.subject.Field)
+		objects = append(objects,
+			widget.NewText(d.Title, widget.StyleStrong),
+			form.NewFieldPair(in.number.Field, in.date.Field),
+			in.issuer.Field,
+			in.subject.Field,
+		)
 	}
 	return objects, func() (out []protocol.DossierDocument) {
 		for i, in := range inputs {
-			out = append(out, protocol.DossierDocument{Hash: documents[i].Hash, Number: in.number.Value(), Date: isoDate(in.date.Value()), Issuer: in.issuer.Value()})
+			out = append(out, protocol.DossierDocument{
+				Hash:   documents[i].Hash,
+				Number: in.number.Value(),
+				Date:   isoDate(in.date.Value()),
+				Issuer: in.issuer.Value(),
+			})
 			if subject := in.subject.Value(); subject != documents[i].Title {
 				out[i].Subject = subject
 			}

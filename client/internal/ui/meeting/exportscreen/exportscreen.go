@@ -162,7 +162,11 @@ func (v *page) section(kind protocol.ExportKind, titleKey, helpKey, buttonKey st
 func (v *page) canStart() bool { return !v.model.IsCreating && !v.model.Export.IsActive() }
 
 func titledPanel(titleKey, helpKey string, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	heading := widget.Column(4, widget.NewText(i18n.T(titleKey), widget.StyleCardTitle), widget.NewText(i18n.T(helpKey), widget.StyleSecondary))
+	heading := widget.Column(
+		4,
+		widget.NewText(i18n.T(titleKey), widget.StyleCardTitle),
+		widget.NewText(i18n.T(helpKey), widget.StyleSecondary),
+	)
 	return widget.NewPanel(widget.Column(theme.Gap, append([]fyne.CanvasObject{heading}, objects...)...))
 }
 
@@ -242,9 +246,13 @@ func (v *page) save(export protocol.ExportStatus) {
 		v.Exports.WatchExport(export, func(url string) { mainthread.DoAfterTap(func() { download(export.Name, url) }) })
 		return
 	}
-	v.Shell.Options.SaveStream(export.Name, func(w io.WriteCloser, written func(error)) { v.Exports.SaveExport(export, w, written) }, func(err error) {
-		if !errors.Is(err, context.Canceled) {
-			v.Shell.ShowErrorToast(err)
-		}
-	})
+	v.Shell.Options.SaveStream(
+		export.Name,
+		func(w io.WriteCloser, written func(error)) { v.Exports.SaveExport(export, w, written) },
+		func(err error) {
+			if !errors.Is(err, context.Canceled) {
+				v.Shell.ShowErrorToast(err)
+			}
+		},
+	)
 }

@@ -72,25 +72,66 @@ func withDueMinutes() *screentest.Fake {
 	f := secretary(meeting.Closed)()
 	f.MeetingView.PhaseTranslationKey = "meetings.closed"
 	f.Official.User = "van"
-	f.Official.State = meeting.State{Phase: meeting.Closed, Sittings: make([]meeting.Sitting, 1),
-		People: map[meeting.PersonID]meeting.Participant{"van": {Roles: []meeting.Role{meeting.Secretary}}}}
+	f.Official.State = meeting.State{
+		Phase:    meeting.Closed,
+		Sittings: make([]meeting.Sitting, 1),
+		People:   map[meeting.PersonID]meeting.Participant{"van": {Roles: []meeting.Role{meeting.Secretary}}},
+	}
 	return f
 }
 
-var running = protocol.ExportStatus{ID: "e", Name: "tai-lieu-hop-phien-hop-thuong-ky_2026-11-23.pdf", State: protocol.ExportRunning, Percent: 42, Bytes: 18_400_000}
+var running = protocol.ExportStatus{
+	ID:      "e",
+	Name:    "tai-lieu-hop-phien-hop-thuong-ky_2026-11-23.pdf",
+	State:   protocol.ExportRunning,
+	Percent: 42,
+	Bytes:   18_400_000,
+}
 
 func TestScreens(t *testing.T) {
-	done := protocol.ExportStatus{ID: "e", Name: "SIP_H26.12.2026.07.VP.zip", State: protocol.ExportDone, Bytes: 5_200_000,
-		Warnings: []protocol.ExportWarning{{Code: protocol.WarningNotPDFA, What: "Báo cáo"}, {Code: protocol.WarningNotPDFA, What: "Tờ trình"}}}
-	failed := protocol.ExportStatus{ID: "e", Name: "du-lieu_2026-11-23.zip", State: protocol.ExportFailed, Percent: 60, Code: "device_disk_full"}
+	done := protocol.ExportStatus{
+		ID:    "e",
+		Name:  "SIP_H26.12.2026.07.VP.zip",
+		State: protocol.ExportDone,
+		Bytes: 5_200_000,
+		Warnings: []protocol.ExportWarning{
+			{Code: protocol.WarningNotPDFA, What: "Báo cáo"},
+			{Code: protocol.WarningNotPDFA, What: "Tờ trình"},
+		},
+	}
+	failed := protocol.ExportStatus{
+		ID:      "e",
+		Name:    "du-lieu_2026-11-23.zip",
+		State:   protocol.ExportFailed,
+		Percent: 60,
+		Code:    "device_disk_full",
+	}
 	normal := screentest.VietnameseOptions(1)
 	phone := fyne.NewSize(360, 740)
 	cases := []screentest.Case{
 		{Name: "export-secretary", Fake: secretary(meeting.Published), Options: normal, Size: desktopSize, Setup: openTabWith(running)},
-		{Name: "export-archive", Fake: withDueMinutes, Options: screentest.DeskOptions(), Size: screentest.DeskSize, Setup: openTabWith(done)},
-		{Name: "export-archive-form", Fake: withDueMinutes, Options: screentest.DeskOptions(), Size: screentest.DeskSize, Setup: openArchiveForm},
+		{
+			Name:    "export-archive",
+			Fake:    withDueMinutes,
+			Options: screentest.DeskOptions(),
+			Size:    screentest.DeskSize,
+			Setup:   openTabWith(done),
+		},
+		{
+			Name:    "export-archive-form",
+			Fake:    withDueMinutes,
+			Options: screentest.DeskOptions(),
+			Size:    screentest.DeskSize,
+			Setup:   openArchiveForm,
+		},
 		{Name: "export-phone", Fake: member, Options: normal, Size: phone, Setup: openWith("m", running)},
-		{Name: "export-large-text", Fake: member, Options: screentest.VietnameseOptions(2), Size: desktopSize, Setup: openWith("m", running)},
+		{
+			Name:    "export-large-text",
+			Fake:    member,
+			Options: screentest.VietnameseOptions(2),
+			Size:    desktopSize,
+			Setup:   openWith("m", running),
+		},
 		{Name: "export-all-dark", Fake: member, Options: screentest.EnglishOptions(theme.Dark), Size: phone, Setup: openWith("", failed)},
 	}
 	screentest.AssertScreenshots(t, cases)
@@ -194,8 +235,12 @@ func TestArchiveFormNamesTheMissingDocuments(t *testing.T) {
 func openArchiveForm(s *screentest.Harness) {
 	s.Fake.LastExportRequest.Dossier.Office = "H26.12"
 	s.Fake.Archive.Number = "07.VP"
-	s.Fake.ArchiveContents = protocol.ArchiveContents{Warnings: []protocol.ExportWarning{{Code: protocol.WarningNoTimestamp, What: "Kết luận"}},
-		Documents: []protocol.DossierDocument{{Hash: strings.Repeat("a", 64), Title: "Tờ trình về dự toán", Number: "12/TTr-STC", Date: "2026-11-02", Issuer: "SỞ TÀI CHÍNH"}}}
+	s.Fake.ArchiveContents = protocol.ArchiveContents{
+		Warnings: []protocol.ExportWarning{{Code: protocol.WarningNoTimestamp, What: "Kết luận"}},
+		Documents: []protocol.DossierDocument{
+			{Hash: strings.Repeat("a", 64), Title: "Tờ trình về dự toán", Number: "12/TTr-STC", Date: "2026-11-02", Issuer: "SỞ TÀI CHÍNH"},
+		},
+	}
 	s.Options = withSaving(s.Options)
 	openTabWith(protocol.ExportStatus{})(s)
 	s.Tap(i18n.T("export.step_archive"))

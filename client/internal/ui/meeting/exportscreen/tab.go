@@ -87,7 +87,9 @@ func (t *tab) attendanceButtons() fyne.CanvasObject {
 			column.Add(widget.NewText(i18n.T("correct.sitting", n), widget.StyleStrong))
 		}
 		get := func(labelKey, format string) fyne.CanvasObject {
-			return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() { t.Shell.Download(request.Query("format", format), "") }).WithIcon(icons.Download)
+			return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() {
+				t.Shell.Download(request.Query("format", format), "")
+			}).WithIcon(icons.Download)
 		}
 		column.Add(widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx")))
 	}
@@ -127,5 +129,9 @@ func (t *tab) buildArchive() fyne.CanvasObject {
 	}
 	button := widget.NewButton(i18n.T("export.step_archive"), widget.ButtonTinted, t.openArchiveForm).WithIcon(icons.FolderOpen)
 	button.SetEnabled(t.canStart())
-	return titledPanel("export.archive", "export.archive_help", slices.Concat(objects, t.list.Draw(), []fyne.CanvasObject{widget.NewWrappingRow(0, button)})...)
+	return titledPanel(
+		"export.archive",
+		"export.archive_help",
+		slices.Concat(objects, t.list.Draw(), []fyne.CanvasObject{widget.NewWrappingRow(0, button)})...,
+	)
 }

@@ -20,7 +20,12 @@ import (
 func (v *page) send(cmd meeting.Command) { v.Shell.ShowCommandResult(v.Commands.Submit(v.id, cmd)) }
 
 func (v *page) confirm(titleKey, help, yesKey string, onYes func()) {
-	v.Shell.Confirm(widget.Confirmation{Title: i18n.T(titleKey), HelpText: help, YesLabel: i18n.T(yesKey), NoLabel: i18n.T("common.cancel")}, onYes)
+	v.Shell.Confirm(widget.Confirmation{
+		Title:    i18n.T(titleKey),
+		HelpText: help,
+		YesLabel: i18n.T(yesKey),
+		NoLabel:  i18n.T("common.cancel"),
+	}, onYes)
 }
 
 // menu returns the actions with which secretaries and leaders run a consultation. While it is open, the next step is first.
@@ -40,13 +45,22 @@ func (v *page) menu() (out []widget.MenuItem) {
 		v.Shell.ShowSent(c.Status, "consultation.reminder_sent")
 	})
 	add(c.CanClose, "consultation.close", icons.Check, func() {
-		v.confirm("consultation.close_ask", i18n.T("consultation.close_help"), "consultation.close", func() { v.send(meeting.CloseConsultation{}) })
+		v.confirm("consultation.close_ask", i18n.T("consultation.close_help"), "consultation.close", func() {
+			v.send(meeting.CloseConsultation{})
+		})
 	})
 	add(runs, "consultation.extend", icons.Clock, func() {
-		v.confirm("consultation.extend_ask", i18n.T("consultation.extend_help"), "consultation.extend", func() { v.Shell.ShowCommandResult(v.Consultations.Extend(v.id, 1)) })
+		v.confirm("consultation.extend_ask", i18n.T("consultation.extend_help"), "consultation.extend", func() {
+			v.Shell.ShowCommandResult(v.Consultations.Extend(v.id, 1))
+		})
 	})
 	add(managesMembers(c), "consultation.cancel", icons.Trash2, func() {
-		v.askForReason("consultation.cancel", "consultation.reason", meeting.MaxScheduleReason, func(reason string) meeting.Command { return meeting.Cancel{Reason: reason} })
+		v.askForReason(
+			"consultation.cancel",
+			"consultation.reason",
+			meeting.MaxScheduleReason,
+			func(reason string) meeting.Command { return meeting.Cancel{Reason: reason} },
+		)
 	})
 	return out
 }
@@ -58,7 +72,9 @@ func (v *page) draftButtons() []fyne.CanvasObject {
 	switch c := v.view; {
 	case !c.IsSecretary || v.OpenEditor == nil:
 	case c.IsDraft():
-		return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.edit"), widget.ButtonFilled, func() { v.Edit(v.id) }).WithIcon(icons.Pencil)}
+		return []fyne.CanvasObject{
+			widget.NewButton(i18n.T("consultation.edit"), widget.ButtonFilled, func() { v.Edit(v.id) }).WithIcon(icons.Pencil),
+		}
 	case c.Stage == meeting.StageSubmitted:
 		return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonTinted, func() {
 			if v.view.Status.ConnState != session.ConnLive && !c.IsUnsent { // the leader could approve the old text meanwhile
@@ -94,13 +110,23 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 			} else if c.LacksMemberList && c.Rule.IsBinding() {
 				help = i18n.Join("\n\n", help, i18n.T("consultation.without_member_list"))
 			}
-			v.confirm("consultation.approve_ask", help, "consultation.approve", func() { v.send(meeting.SendConsultation{Submission: c.Submissions}) })
+			v.confirm("consultation.approve_ask", help, "consultation.approve", func() {
+				v.send(meeting.SendConsultation{Submission: c.Submissions})
+			})
 		}).WithIcon(icons.Send),
 	}
 }
 
 func (v *page) askForReason(titleKey, labelKey string, maxRunes int, command func(reason string) meeting.Command) {
-	v.Shell.Push(&reasonForm{Area: v.Area, id: v.id, titleKey: titleKey, labelKey: labelKey, maxRunes: maxRunes, command: command, scroll: pane.NewScroll()})
+	v.Shell.Push(&reasonForm{
+		Area:     v.Area,
+		id:       v.id,
+		titleKey: titleKey,
+		labelKey: labelKey,
+		maxRunes: maxRunes,
+		command:  command,
+		scroll:   pane.NewScroll(),
+	})
 }
 
 // reasonForm asks for the reason of a command, and sends it.
@@ -176,8 +202,13 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 }
 
 func (v *memberPage) leave() {
-	ask := widget.Confirmation{Title: i18n.T("consultation.leave_ask", v.member.Name), HelpText: i18n.T("consultation.leave_help"),
-		YesLabel: i18n.T("consultation.leave"), NoLabel: i18n.T("common.cancel"), Destructive: true}
+	ask := widget.Confirmation{
+		Title:       i18n.T("consultation.leave_ask", v.member.Name),
+		HelpText:    i18n.T("consultation.leave_help"),
+		YesLabel:    i18n.T("consultation.leave"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}
 	v.Shell.Confirm(ask, func() {
 		v.Shell.ShowCommandResult(v.Commands.Submit(v.id, meeting.RemoveParticipant{Person: v.person}))
 	})

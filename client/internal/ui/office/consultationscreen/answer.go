@@ -106,11 +106,19 @@ func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
 	}
 	switch pick := v.Shell.Options.PickFiles; {
 	case f.file.Hash != "":
-		remove := widget.NewButton(i18n.T("consultation.remove_file"), widget.ButtonTinted, func() { f.change(func() { f.file = secretariat.AnswerFile{} }) })
-		out = append(out, widget.NewText(i18n.T("consultation.file", f.file.Name), widget.StyleBody), widget.NewWrappingRow(theme.Gap, remove.WithIcon(icons.Trash2)))
+		remove := widget.NewButton(i18n.T("consultation.remove_file"), widget.ButtonTinted, func() {
+			f.change(func() { f.file = secretariat.AnswerFile{} })
+		})
+		out = append(out,
+			widget.NewText(i18n.T("consultation.file", f.file.Name), widget.StyleBody),
+			widget.NewWrappingRow(theme.Gap, remove.WithIcon(icons.Trash2)),
+		)
 		out = append(out, display.UploadBanner(f.fileUpload)...)
 	case pick != nil && len(v.uploads) == 0:
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() { pick(false, f.upload) }).WithIcon(icons.Upload)))
+		out = append(out, widget.NewWrappingRow(
+			theme.Gap,
+			widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() { pick(false, f.upload) }).WithIcon(icons.Upload),
+		))
 	}
 	return out
 }
@@ -138,7 +146,10 @@ func (f *answerForm) buttons() []fyne.CanvasObject {
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.send_answer"), widget.ButtonFilled, f.send).WithIcon(icons.Send)}
 	if len(v.view.Answer.Ballots) > 0 || !v.view.AcceptsAnswers {
 		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
-			f.change(func() { f.draft.Discard(); v.form = nil })
+			f.change(func() {
+				f.draft.Discard()
+				v.form = nil
+			})
 		})))
 	}
 	return buttons
@@ -200,7 +211,10 @@ func (v *page) buildOwnAnswers() []fyne.CanvasObject {
 	button := func(key string, icon icons.Name, action func()) *widget.Button {
 		return widget.NewButton(i18n.T(key), widget.ButtonTinted, action).WithIcon(icon)
 	}
-	edit := func() { v.form = newAnswerForm(v, c.Answer); v.Shell.Update() }
+	edit := func() {
+		v.form = newAnswerForm(v, c.Answer)
+		v.Shell.Update()
+	}
 	switch {
 	case c.AcceptsAnswers && len(c.Answer.Ballots) > 0:
 		buttons := widget.NewWrappingRow(theme.Gap, button("consultation.change_answer", icons.Pencil, edit))
@@ -237,7 +251,11 @@ func (a *Area) buildAnswer(id string, questions []consultations.Question, answer
 	}
 	out := []fyne.CanvasObject{heading(i18n.T(titleKey, display.FormatDateTime(answer.At)))}
 	for n, q := range questions {
-		out = append(out, widget.NewPanel(widget.Column(8, questionText(n, q), ballotText(i18n.T("consultation.answer"), answer.Ballots[n]))))
+		out = append(out, widget.NewPanel(widget.Column(
+			8,
+			questionText(n, q),
+			ballotText(i18n.T("consultation.answer"), answer.Ballots[n]),
+		)))
 	}
 	return append(out, a.buildAnswerFiles(id, answer)...)
 }

@@ -27,7 +27,8 @@ import (
 
 // Open shows a consultation, or the editor of the user's own draft.
 func (a *Area) Open(id string) {
-	if a.OpenEditor != nil && slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id && r.IsEditable }) {
+	if a.OpenEditor != nil &&
+		slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id && r.IsEditable }) {
 		a.OpenEditor(id)
 		return
 	}
@@ -123,7 +124,11 @@ func (v *page) Draw() fyne.CanvasObject {
 		h.Title = v.view.Title
 		h.Context = v.Title()
 		h.Chip = v.stageChip()
-		pane.SetScrollContent(v.scroll, widget.WithPadding(20, 16, pane.WithSideColumn(widget.Column(theme.Gap, objects...), v.buildMemberTable(), minMainWidth, membersWidth)))
+		pane.SetScrollContent(v.scroll, widget.WithPadding(
+			20,
+			16,
+			pane.WithSideColumn(widget.Column(theme.Gap, objects...), v.buildMemberTable(), minMainWidth, membersWidth),
+		))
 	} else {
 		title := []fyne.CanvasObject{widget.NewWrappingRow(8, v.stageChip()), widget.NewText(v.view.Title, widget.StyleHeading)}
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, slices.Concat(title, objects, v.buildMembers())...)
@@ -163,7 +168,10 @@ func (v *page) buildHeader() (out []fyne.CanvasObject) {
 	switch {
 	case c.Stage == meeting.StageCancelled:
 	case c.Sent.At.IsZero():
-		out = append(out, widget.NewText(i18n.T("consultation.deadline_if_sent", c.Workdays, display.FormatDateTime(c.Deadline)), widget.StyleBody))
+		out = append(out, widget.NewText(
+			i18n.T("consultation.deadline_if_sent", c.Workdays, display.FormatDateTime(c.Deadline)),
+			widget.StyleBody,
+		))
 	default:
 		out = append(out, widget.NewText(i18n.T("consultation.deadline", display.FormatDateTime(c.Deadline)), widget.StyleBody),
 			secondaryText(i18n.T("consultation.sent_by", c.ApproverName, display.FormatDateTime(c.Sent.At))))
@@ -227,7 +235,12 @@ func (v *page) buildDocuments(titleKey string, documents []agenda.DocumentRow) (
 		out = append(out, heading(i18n.T(titleKey)))
 	}
 	for _, d := range documents {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: i18n.T("consultation.pages", d.PageCount), ShowChevron: true}
+		data := widget.CardData{
+			Badge:       widget.Badge{Icon: icons.FileText},
+			Title:       d.Title,
+			Subtitle:    i18n.T("consultation.pages", d.PageCount),
+			ShowChevron: true,
+		}
 		out = append(out, widget.NewCard(data, func() { v.OpenDocument(v.id, d) }))
 	}
 	return out
@@ -285,8 +298,14 @@ func (v *page) buildMembers() []fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, m := range v.view.Members {
 		open := v.answerOpener(m)
-		rows = append(rows, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: m.Name, Subtitle: m.FullPosition(), Compact: true,
-			Chips: v.memberChips(m), ShowChevron: open != nil}, open))
+		rows = append(rows, widget.NewCard(widget.CardData{
+			Badge:       widget.Badge{Icon: icons.User},
+			Title:       m.Name,
+			Subtitle:    m.FullPosition(),
+			Compact:     true,
+			Chips:       v.memberChips(m),
+			ShowChevron: open != nil,
+		}, open))
 	}
 	return []fyne.CanvasObject{heading(v.membersTitle()), widget.Column(theme.Gap/2, rows...)}
 }
@@ -335,7 +354,11 @@ func (v *page) memberChips(m consultations.Member) (chips []*widget.Chip) {
 		}
 	}
 	add(m.HasAnswered, "consultation.answered", widget.ChipPositive)
-	add(!m.HasAnswered && !m.HasLeft && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0, "consultation.not_answered", widget.ChipNeutral)
+	add(
+		!m.HasAnswered && !m.HasLeft && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0,
+		"consultation.not_answered",
+		widget.ChipNeutral,
+	)
 	add(m.Answer.IsSigned(), "consultation.signed", widget.ChipNeutral)
 	add(len(m.LateAnswer.Ballots) > 0, "consultation.late", widget.ChipNegative)
 	add(m.HasLeft, "consultation.left", widget.ChipNeutral)

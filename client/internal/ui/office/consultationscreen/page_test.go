@@ -29,17 +29,42 @@ func fakeAt(user meeting.PersonID, stage meeting.ConsultationStage) func() *scre
 		f.Consultation = consultationtest.Submitted(user)
 		h := &f.Consultation
 		if stage != meeting.StageSubmitted {
-			h.MustExecute(consultationtest.Leader, meeting.SendConsultation{Submission: 1}, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}})
-			h.MustExecute(consultationtest.Other, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị bố trí 300 triệu đồng."}}})
+			h.MustExecute(consultationtest.Leader, meeting.SendConsultation{Submission: 1}, meeting.AnswerConsultation{
+				Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}},
+			})
+			h.MustExecute(consultationtest.Other, meeting.AnswerConsultation{
+				Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị bố trí 300 triệu đồng."}},
+			})
 		}
 		if stage == meeting.StageClosed {
 			reachDeadline(h)
 		}
 		entry := func(id, title string, status protocol.ConsultationStatus) protocol.MeetingSummary {
-			return protocol.MeetingSummary{ID: id, Title: title, Purpose: string(meeting.ForOpinions), Starts: h.State.Starts, Ends: h.State.Ends, Consultation: status}
+			return protocol.MeetingSummary{
+				ID:           id,
+				Title:        title,
+				Purpose:      string(meeting.ForOpinions),
+				Starts:       h.State.Starts,
+				Ends:         h.State.Ends,
+				Consultation: status,
+			}
 		}
-		h.List = []protocol.MeetingSummary{entry("land", "Điều chỉnh kế hoạch sử dụng đất", protocol.ConsultationStatus{Stage: "closed", Asked: 3, Answered: 3, Questions: 1, Passed: 1}),
-			entry(h.ID, h.State.Title, protocol.ConsultationStatus{Stage: string(stage), Asked: 3, Answered: 2, Questions: 2, Answer: protocol.AnswerAwaited})}
+		h.List = []protocol.MeetingSummary{
+			entry("land", "Điều chỉnh kế hoạch sử dụng đất", protocol.ConsultationStatus{
+				Stage:     "closed",
+				Asked:     3,
+				Answered:  3,
+				Questions: 1,
+				Passed:    1,
+			}),
+			entry(h.ID, h.State.Title, protocol.ConsultationStatus{
+				Stage:     string(stage),
+				Asked:     3,
+				Answered:  2,
+				Questions: 2,
+				Answer:    protocol.AnswerAwaited,
+			}),
+		}
 		return f
 	}
 }
@@ -64,17 +89,38 @@ func expectText(t *testing.T, s *screentest.Harness, text string) {
 
 func TestScreens(t *testing.T) {
 	vi := screentest.VietnameseOptions(1)
-	answering := func(s *screentest.Harness) { open(s); choose(s, 0, 1) }
+	answering := func(s *screentest.Harness) {
+		open(s)
+		choose(s, 0, 1)
+	}
 	member := fakeAt(consultationtest.Member, meeting.StageOpen)
 	cases := []screentest.Case{
 		{Name: "home", Fake: member, Options: vi, Size: desktop},
-		{Name: "register", Fake: fakeAt(consultationtest.Secretary, meeting.StageOpen), Options: vi, Size: desktop, Setup: func(s *screentest.Harness) { s.OpenPlace(shell.PlaceOpinions) }},
+		{
+			Name:    "register",
+			Fake:    fakeAt(consultationtest.Secretary, meeting.StageOpen),
+			Options: vi,
+			Size:    desktop,
+			Setup:   func(s *screentest.Harness) { s.OpenPlace(shell.PlaceOpinions) },
+		},
 		{Name: "approve", Fake: fakeAt(consultationtest.Leader, meeting.StageSubmitted), Options: vi, Size: desktop, Setup: open},
 		{Name: "answer", Fake: member, Options: vi, Size: fyne.NewSize(800, 1280), Setup: answering},
 		{Name: "answer-phone", Fake: member, Options: vi, Size: phone, Setup: answering},
 		{Name: "answer-large-text", Fake: member, Options: screentest.VietnameseOptions(2), Size: desktop, Setup: answering},
-		{Name: "progress", Fake: fakeAt(consultationtest.Secretary, meeting.StageOpen), Options: vi, Size: fyne.NewSize(800, 1280), Setup: open},
-		{Name: "result-dark", Fake: fakeAt(consultationtest.Member, meeting.StageClosed), Options: screentest.EnglishOptions(theme.Dark), Size: fyne.NewSize(800, 1280), Setup: open},
+		{
+			Name:    "progress",
+			Fake:    fakeAt(consultationtest.Secretary, meeting.StageOpen),
+			Options: vi,
+			Size:    fyne.NewSize(800, 1280),
+			Setup:   open,
+		},
+		{
+			Name:    "result-dark",
+			Fake:    fakeAt(consultationtest.Member, meeting.StageClosed),
+			Options: screentest.EnglishOptions(theme.Dark),
+			Size:    fyne.NewSize(800, 1280),
+			Setup:   open,
+		},
 	}
 	screentest.AssertScreenshots(t, cases)
 	screentest.AssertNotClipped(t, cases[1:4])
@@ -145,7 +191,9 @@ func TestRegisterSearchIgnoresAccents(t *testing.T) {
 func TestFormClosesWhenTheAnswerArrivesFromTheServer(t *testing.T) {
 	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
 	open(s)
-	s.Fake.Consultation.MustExecute(consultationtest.Member, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}})
+	s.Fake.Consultation.MustExecute(consultationtest.Member, meeting.AnswerConsultation{
+		Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}},
+	})
 	s.Update()
 	if s.ShowsText("Gửi ý kiến") || !s.ShowsText("Sửa ý kiến") {
 		t.Error("the answer does not look sent")

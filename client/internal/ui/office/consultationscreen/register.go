@@ -57,7 +57,10 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 	}
 	switch stage {
 	case meeting.StageOpen:
-		data.Subtitle = display.JoinWithDots(i18n.T("consultation.deadline", display.FormatDateTime(r.Deadline)), i18n.T("consultation.answered_count", r.Answered, r.Asked))
+		data.Subtitle = display.JoinWithDots(
+			i18n.T("consultation.deadline", display.FormatDateTime(r.Deadline)),
+			i18n.T("consultation.answered_count", r.Answered, r.Asked),
+		)
 	case meeting.StageClosed:
 		data.Subtitle = display.JoinWithDots(i18n.T("consultation.sent_on", datefmt.Date(r.Sent.Local())),
 			i18n.T("consultation.answered_count", r.Answered, r.Asked))
@@ -107,7 +110,8 @@ var registerFilters = []struct {
 	{"consultation.filter_all", nil},
 	{"consultation.stage_open", []meeting.ConsultationStage{meeting.StageOpen}},
 	{"consultation.stage_closed", []meeting.ConsultationStage{meeting.StageClosed, meeting.StageCancelled}},
-	{"consultation.filter_drafts", []meeting.ConsultationStage{meeting.StageDraft, meeting.StageReturned, meeting.StageSubmitted}}, // for secretaries
+	// for secretaries
+	{"consultation.filter_drafts", []meeting.ConsultationStage{meeting.StageDraft, meeting.StageReturned, meeting.StageSubmitted}},
 }
 
 func (v *registerPage) Title() string { return i18n.T("place.opinions") }
@@ -115,10 +119,12 @@ func (v *registerPage) Title() string { return i18n.T("place.opinions") }
 func (v *registerPage) Model() any {
 	v.register = v.Consultations.Register()
 	stages := registerFilters[v.filter].stages
-	v.register.Rows = slices.DeleteFunc(text.FilterByName(v.register.Rows, v.search.Text(), func(r consultations.Row) string { return r.Title }),
+	v.register.Rows = slices.DeleteFunc(
+		text.FilterByName(v.register.Rows, v.search.Text(), func(r consultations.Row) string { return r.Title }),
 		func(r consultations.Row) bool {
 			return stages != nil && !slices.Contains(stages, meeting.ConsultationStage(r.Stage))
-		})
+		},
+	)
 	return []any{v.register, v.filter}
 }
 
@@ -132,7 +138,10 @@ func (v *registerPage) StartSearch() {
 }
 
 func (v *registerPage) Draw() fyne.CanvasObject {
-	h := widget.PageHeader{Title: v.Title(), SelectedTab: v.filter, OnTab: func(i int) { v.filter = i; v.Shell.Update() }}
+	h := widget.PageHeader{Title: v.Title(), SelectedTab: v.filter, OnTab: func(i int) {
+		v.filter = i
+		v.Shell.Update()
+	}}
 	if v.register.CanCreate && v.OpenEditor != nil {
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.new"), widget.ButtonFilled, func() {
 			v.OpenEditor("")
@@ -158,7 +167,12 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 	}
 	switch {
 	case len(rows) == 0:
-		objects = append(objects, widget.EmptyState(icons.MessageSquareText, i18n.T("consultation.none"), i18n.T("consultation.none_help"), nil))
+		objects = append(objects, widget.EmptyState(
+			icons.MessageSquareText,
+			i18n.T("consultation.none"),
+			i18n.T("consultation.none_help"),
+			nil,
+		))
 	case len(rows) > maxRegisterRows:
 		objects = append(objects, secondaryText(i18n.T("consultation.more", len(rows)-maxRegisterRows)))
 	}
@@ -184,9 +198,24 @@ func pollTable(polls []consultations.Row) ([]table.Column, []table.Row) {
 		if stage == meeting.StageClosed && !r.IsAdvisory {
 			passed = i18n.T("table.part_of", r.Passed, r.Questions)
 		}
-		rows[i] = table.Row{ID: r.ID, Cells: []table.Cell{{Text: r.Title}, table.DateCell(r.Sent), table.DateCell(r.Deadline), {Text: answers}, {Text: passed}, state}}
+		rows[i] = table.Row{
+			ID: r.ID,
+			Cells: []table.Cell{
+				{Text: r.Title},
+				table.DateCell(r.Sent),
+				table.DateCell(r.Deadline),
+				{Text: answers},
+				{Text: passed},
+				state,
+			},
+		}
 	}
-	return []table.Column{{Title: i18n.T("consultation.title"), Width: 150, Stretch: 1}, {Title: i18n.T("consultation.column_sent"), Width: 130},
-		{Title: i18n.T("consultation.column_deadline"), Width: 140}, {Title: i18n.T("consultation.column_answers"), Width: 140},
-		{Title: i18n.T("consultation.column_passed"), Width: 140}, {Title: i18n.T("schedule.state"), Width: 190, IsFilter: true}}, rows
+	return []table.Column{
+		{Title: i18n.T("consultation.title"), Width: 150, Stretch: 1},
+		{Title: i18n.T("consultation.column_sent"), Width: 130},
+		{Title: i18n.T("consultation.column_deadline"), Width: 140},
+		{Title: i18n.T("consultation.column_answers"), Width: 140},
+		{Title: i18n.T("consultation.column_passed"), Width: 140},
+		{Title: i18n.T("schedule.state"), Width: 190, IsFilter: true},
+	}, rows
 }

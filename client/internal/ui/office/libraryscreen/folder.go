@@ -74,7 +74,12 @@ func (v *folderPage) Draw() fyne.CanvasObject {
 	if len(subfolders)+len(f.Documents)+len(f.Uploads) == 0 {
 		objects = append(objects, emptyFolderState())
 	}
-	return v.Shell.ListPage(widget.PageHeader{Title: s.Path(f), Subtitle: v.Title(), Actions: v.headerActions()}, s.Status, v.scroll, objects...)
+	return v.Shell.ListPage(
+		widget.PageHeader{Title: s.Path(f), Subtitle: v.Title(), Actions: v.headerActions()},
+		s.Status,
+		v.scroll,
+		objects...,
+	)
 }
 
 func emptyFolderState() fyne.CanvasObject {
@@ -161,20 +166,35 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 	actions := []widget.MenuItem{
 		action(icons.Pencil, "library.rename", func() {
 			v.Shell.Push(newTitleForm(v.Area, "library.rename", d.Title, func(title string) error {
-				return v.Commands.Submit(shelfID, meeting.RetitleDocument{Item: d.Item, Document: d.ID, Title: title, Type: d.Kind})
+				return v.Commands.Submit(shelfID, meeting.RetitleDocument{
+					Item:     d.Item,
+					Document: d.ID,
+					Title:    title,
+					Type:     d.Kind,
+				})
 			}))
 		}),
 		action(icons.Copy, "library.copy", func() { v.OpenCopy(library.Source{Place: v.place, Document: d.ID}) }),
 		action(icons.FolderOpen, "library.move", func() {
-			v.Shell.Push(&copyPage{Area: v.Area, source: library.Source{Place: v.place, Document: d.ID}, isMove: true, scroll: pane.NewScroll()})
+			v.Shell.Push(&copyPage{
+				Area:   v.Area,
+				source: library.Source{Place: v.place, Document: d.ID},
+				isMove: true,
+				scroll: pane.NewScroll(),
+			})
 		}),
 	}
 	if v.data.Shelf.CanUpload && v.Shell.Options.PickFiles != nil {
 		actions = append(actions, action(icons.Upload, "library.replace", func() { v.upload(d.ID) }))
 	}
 	return append(actions, action(icons.Trash2, "common.delete", func() {
-		v.Shell.Confirm(widget.Confirmation{Title: i18n.T("library.remove_ask", display.TruncateForPreview(d.Title)), HelpText: i18n.T("library.remove_help"),
-			YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		v.Shell.Confirm(widget.Confirmation{
+			Title:       i18n.T("library.remove_ask", display.TruncateForPreview(d.Title)),
+			HelpText:    i18n.T("library.remove_help"),
+			YesLabel:    i18n.T("common.delete"),
+			NoLabel:     i18n.T("common.cancel"),
+			Destructive: true,
+		},
 			func() {
 				v.Shell.ShowCommandResult(v.Commands.Submit(shelfID, meeting.RemoveDocument{Item: d.Item, Document: d.ID}))
 			})
@@ -190,7 +210,13 @@ func (v *folderPage) upload(replaced meeting.DocumentID) {
 			switch s := v.shelf(v.place.MeetingID); {
 			case f.Size > s.FreeBytes():
 				v.data.Problem = i18n.Join("\n", v.data.Problem,
-					i18n.T("library.does_not_fit", f.Name, i18n.FormatFileSize(f.Size), i18n.FormatFileSize(s.FreeBytes()), i18n.FormatFileSize(s.QuotaBytes)))
+					i18n.T(
+						"library.does_not_fit",
+						f.Name,
+						i18n.FormatFileSize(f.Size),
+						i18n.FormatFileSize(s.FreeBytes()),
+						i18n.FormatFileSize(s.QuotaBytes),
+					))
 			case replaced != "":
 				v.Documents.ReplaceFile(s.ID, v.place.Item, replaced, f)
 			default:

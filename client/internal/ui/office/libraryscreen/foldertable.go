@@ -39,8 +39,17 @@ func (v *folderPage) drawTable(f library.Folder) fyne.CanvasObject {
 	if s.CanEdit {
 		h.Menu = v.folderActions(f)
 	}
-	v.register.Set([]table.Column{{Title: i18n.T("desk.document_title"), Width: 200, Stretch: 1}, {Title: i18n.T("desk.document_kind"), Width: 170, IsFilter: true},
-		{Title: i18n.T("library.column_added"), Width: 145}, {Title: i18n.T("library.column_pages"), Width: 125}, {Width: 150}, {Width: 180}}, v.tableRows(f))
+	v.register.Set(
+		[]table.Column{
+			{Title: i18n.T("desk.document_title"), Width: 200, Stretch: 1},
+			{Title: i18n.T("desk.document_kind"), Width: 170, IsFilter: true},
+			{Title: i18n.T("library.column_added"), Width: 145},
+			{Title: i18n.T("library.column_pages"), Width: 125},
+			{Width: 150},
+			{Width: 180},
+		},
+		v.tableRows(f),
+	)
 	page := v.Shell.TablePage(h, s.Status, v.register)
 	uploads := v.uploadRows(f)
 	if len(uploads) == 0 {
@@ -61,12 +70,20 @@ func fixedHeight(height float32) fyne.CanvasObject {
 func (v *folderPage) tableRows(f library.Folder) (rows []table.Row) {
 	for _, sub := range v.data.Shelf.Folders {
 		if sub.Parent == f.ID {
-			rows = append(rows, table.Row{ID: subfolderPrefix + string(sub.ID), Cells: []table.Cell{{Text: sub.Title, Icon: icons.FolderOpen, Color: theme.AccentColor}}})
+			rows = append(rows, table.Row{
+				ID:    subfolderPrefix + string(sub.ID),
+				Cells: []table.Cell{{Text: sub.Title, Icon: icons.FolderOpen, Color: theme.AccentColor}},
+			})
 		}
 	}
 	for _, d := range f.Documents {
-		cells := []table.Cell{{Text: d.Title, Icon: icons.FileText}, {Text: d.Kind}, table.DateCell(d.UploadedAt), {Text: i18n.FormatNumber(d.PageCount)},
-			table.ChipCell(documentState(d, f.KeptOffline), widget.ChipNeutral)}
+		cells := []table.Cell{
+			{Text: d.Title, Icon: icons.FileText},
+			{Text: d.Kind},
+			table.DateCell(d.UploadedAt),
+			{Text: i18n.FormatNumber(d.PageCount)},
+			table.ChipCell(documentState(d, f.KeptOffline), widget.ChipNeutral),
+		}
 		if v.data.Shelf.CanEdit {
 			cells = append(cells, menuCell(v.documentActions(d)))
 		}

@@ -58,7 +58,11 @@ func (a *Area) openFolderForm(s library.Shelf, f library.Folder) {
 		// Change the audience first, so that a new title does not reach those who lose access.
 		if v.audience != nil && v.audience.isChanged {
 			audience := v.audience.value()
-			err := a.Commands.Submit(meeting.SharedShelfID, meeting.SetAudience{ID: f.ID, Restricted: audience.Restricted, Audience: audience.People})
+			err := a.Commands.Submit(meeting.SharedShelfID, meeting.SetAudience{
+				ID:         f.ID,
+				Restricted: audience.Restricted,
+				Audience:   audience.People,
+			})
 			if err != nil {
 				return err
 			}
@@ -109,7 +113,12 @@ type audiencePicker struct {
 }
 
 func newAudiencePicker(a *Area, original library.Audience) *audiencePicker {
-	p := &audiencePicker{shell: a.Shell, restricted: original.Restricted, selected: map[meeting.PersonID]bool{}, query: input.NewSearchField("library.find_person")}
+	p := &audiencePicker{
+		shell:      a.Shell,
+		restricted: original.Restricted,
+		selected:   map[meeting.PersonID]bool{},
+		query:      input.NewSearchField("library.find_person"),
+	}
 	for _, id := range original.People {
 		p.selected[id] = true
 	}
@@ -178,7 +187,12 @@ func (p *audiencePicker) personCards() (out []fyne.CanvasObject) {
 		if len(out) == maxListedPeople {
 			return append(out, widget.NewText(i18n.T("library.more_people"), widget.StyleSecondary))
 		}
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: isSelected}, Title: person.Name, Subtitle: details, Compact: true},
+		out = append(out, widget.NewCard(widget.CardData{
+			Badge:    widget.Badge{Icon: icons.User, ShowsCheckMark: isSelected},
+			Title:    person.Name,
+			Subtitle: details,
+			Compact:  true,
+		},
 			func() { p.set(!isSelected, person.ID) }))
 	}
 	return out

@@ -77,7 +77,13 @@ func cases() []screentest.Case {
 		{"folder-phone-large", memberFake, screentest.VietnameseOptions(2), screentest.PhoneSize, taps(lawsFolder)},
 		{"folder-edit-en-dark", sampleFake, screentest.EnglishOptions(theme.Dark), small, taps(lawsFolder, "common.edit")},
 		{"audience", sampleFake, vi, small, taps("Công tác cán bộ", "common.edit", "library.edit_folder")},
-		{"quota-phone", sampleFake, withPickedFiles(), screentest.PhoneSize, taps("library.private", "Bài phát biểu", "desk.add_documents")},
+		{
+			"quota-phone",
+			sampleFake,
+			withPickedFiles(),
+			screentest.PhoneSize,
+			taps("library.private", "Bài phát biểu", "desk.add_documents"),
+		},
 		{"copy-phone", sampleFake, vi, screentest.PhoneSize, taps(lawsFolder, "common.edit", "library.copy")},
 	}
 }

@@ -85,7 +85,10 @@ func (v *Page) Draw() fyne.CanvasObject {
 	case len(s.Folders) == 0:
 		objects = append(objects, emptyShelfState(s))
 	case s.CanEdit:
-		objects = append(objects, widget.NewText(i18n.T("library.used", i18n.FormatFileSize(s.UsedBytes), i18n.FormatFileSize(s.QuotaBytes)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(
+			i18n.T("library.used", i18n.FormatFileSize(s.UsedBytes), i18n.FormatFileSize(s.QuotaBytes)),
+			widget.StyleSecondary,
+		))
 	}
 	return v.Shell.ListPage(h, s.Status, v.scroll, objects...)
 }
@@ -103,7 +106,9 @@ func emptyShelfState(s library.Shelf) fyne.CanvasObject {
 }
 
 func (a *Area) newFolderButton(s library.Shelf, parent meeting.ItemID) fyne.CanvasObject {
-	return widget.NewButton(i18n.T("library.new_folder"), widget.ButtonTinted, func() { a.openFolderForm(s, library.Folder{Parent: parent}) }).WithIcon(icons.Plus)
+	return widget.NewButton(i18n.T("library.new_folder"), widget.ButtonTinted, func() {
+		a.openFolderForm(s, library.Folder{Parent: parent})
+	}).WithIcon(icons.Plus)
 }
 
 // folderCards returns a card for each folder with the given parent.
@@ -118,7 +123,12 @@ func (a *Area) folderCards(s library.Shelf, parent meeting.ItemID) (out []fyne.C
 				count += len(other.Documents)
 			}
 		}
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: f.Title, Subtitle: i18n.N("agenda.documents", count), ShowChevron: true}
+		data := widget.CardData{
+			Badge:       widget.Badge{Icon: icons.FolderOpen},
+			Title:       f.Title,
+			Subtitle:    i18n.N("agenda.documents", count),
+			ShowChevron: true,
+		}
 		if parent == "" && f.Audience.Restricted {
 			data.Chips = append(data.Chips, audienceChip(f.Audience))
 		}
@@ -137,19 +147,34 @@ func audienceChip(a library.Audience) *widget.Chip {
 // shelfTable lists the documents of all folders. The ID of a row is "FOLDER/DOCUMENT", without the document for an empty folder.
 func (v *Page) shelfTable(s library.Shelf) (columns []table.Column, rows []table.Row) {
 	for _, f := range s.Folders {
-		folder := table.Cell{Text: s.Path(f), Icon: icons.FolderOpen, Color: theme.AccentColor, OnPress: func() { v.OpenFolder(s.ID, f.ID) }}
+		folder := table.Cell{
+			Text:    s.Path(f),
+			Icon:    icons.FolderOpen,
+			Color:   theme.AccentColor,
+			OnPress: func() { v.OpenFolder(s.ID, f.ID) },
+		}
 		if f.Audience.Restricted {
 			folder.Icon = icons.Lock
 		}
 		for _, d := range f.Documents {
-			rows = append(rows, table.Row{ID: string(f.ID) + "/" + string(d.ID), Cells: []table.Cell{{Text: d.Title}, folder, {Text: d.Kind},
-				table.DateCell(d.UploadedAt), {Text: i18n.FormatNumber(d.PageCount)}}})
+			rows = append(rows,
+				table.Row{ID: string(f.ID) + "/" + string(d.ID), Cells: []table.Cell{{Text: d.Title}, folder, {Text: d.Kind},
+					table.DateCell(d.UploadedAt), {Text: i18n.FormatNumber(d.PageCount)}}},
+			)
 		}
 		if len(f.Documents) == 0 {
-			rows = append(rows, table.Row{ID: string(f.ID) + "/", Cells: []table.Cell{{Text: i18n.T("agenda.no_documents"), Color: theme.SecondaryTextColor}, folder}})
+			rows = append(rows, table.Row{
+				ID:    string(f.ID) + "/",
+				Cells: []table.Cell{{Text: i18n.T("agenda.no_documents"), Color: theme.SecondaryTextColor}, folder},
+			})
 		}
 	}
-	return []table.Column{{Title: i18n.T("desk.document_title"), Width: 200, Stretch: 2}, {Title: i18n.T("library.column_folder"), Width: 200, Stretch: 1, IsFilter: true},
+	return []table.Column{{Title: i18n.T("desk.document_title"), Width: 200, Stretch: 2}, {
+		Title:    i18n.T("library.column_folder"),
+		Width:    200,
+		Stretch:  1,
+		IsFilter: true,
+	},
 		{Title: i18n.T("desk.document_kind"), Width: 170, IsFilter: true}, {Title: i18n.T("library.column_added"), Width: 145},
 		{Title: i18n.T("library.column_pages"), Width: 125}}, rows
 }

@@ -157,8 +157,11 @@ func taskChart(units []protocol.UnitFigures, isWide bool) fyne.CanvasObject {
 	}
 	for _, u := range units[:min(len(units), maxRows)] {
 		s := segments(u)
-		rows = append(rows, chart.BarRow{Name: unitName(u), Segments: s,
-			Figures: i18n.JoinWithDots(i18n.FormatNumber(s[0].Count), i18n.FormatNumber(s[1].Count), i18n.FormatNumber(s[2].Count))})
+		rows = append(rows, chart.BarRow{
+			Name:     unitName(u),
+			Segments: s,
+			Figures:  i18n.JoinWithDots(i18n.FormatNumber(s[0].Count), i18n.FormatNumber(s[1].Count), i18n.FormatNumber(s[2].Count)),
+		})
 	}
 	return panel(widget.NewText(title, widget.StyleStrong), legend, chart.NewBarRows(!isWide, rows...))
 }

@@ -47,7 +47,10 @@ func (s *Screen) scopeFilter() *input.DropDown {
 	}
 	for _, id := range structure.Descendants("") {
 		unit := structure.Units[id]
-		options = append(options, input.MenuOption{Label: unit.Name, Detail: i18n.JoinWithDots(i18n.T("stats.host"), structure.Units[unit.Parent].Name)})
+		options = append(options, input.MenuOption{
+			Label:  unit.Name,
+			Detail: i18n.JoinWithDots(i18n.T("stats.host"), structure.Units[unit.Parent].Name),
+		})
 		queries = append(queries, protocol.StatisticsQuery{Period: period, Unit: id})
 	}
 	if len(options) == 1 {

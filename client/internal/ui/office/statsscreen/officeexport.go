@@ -62,7 +62,12 @@ func (s *Screen) buildRequest(r protocol.ExportApproval, me roster.Person) fyne.
 	}
 	buttons.Add(s.sendButton("office_export.withdraw", widget.ButtonPlain, protocol.WithdrawExportApproval.At(r.RequestedBy)))
 	title := i18n.T("office_export.requested", people[roster.PersonID(r.RequestedBy)].Name)
-	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(title, widget.StyleStrong), widget.NewText(state, widget.StyleBody), buttons))
+	return widget.NewPanel(widget.Column(
+		theme.Gap,
+		widget.NewText(title, widget.StyleStrong),
+		widget.NewText(state, widget.StyleBody),
+		buttons,
+	))
 }
 
 func (s *Screen) sendButton(labelKey string, kind widget.ButtonKind, request protocol.Request[protocol.ExportApprovals]) fyne.CanvasObject {

@@ -52,7 +52,12 @@ type Screen struct {
 
 // New creates the screen, which starts with the current year. The caller must call Close.
 func New(stack *pane.Stack, server pane.Sender, service Service, callbacks Callbacks) *Screen {
-	s := &Screen{service: service, callbacks: callbacks, component: pane.NewSpaceFillingComponent(), scroll: pane.NewScroll()}
+	s := &Screen{
+		service:   service,
+		callbacks: callbacks,
+		component: pane.NewSpaceFillingComponent(),
+		scroll:    pane.NewScroll(),
+	}
 	for range tabs {
 		t := table.New(table.Column{})
 		t.IsSortable = true
@@ -140,7 +145,12 @@ func (s *Screen) build(isWide bool) fyne.CanvasObject {
 		help := i18n.Join(" ", i18n.T("stats.none_help", i18n.T(scopeKey(f))), exclusions(f))
 		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("stats.none"), help, s.lastYearButton()))
 	default:
-		objects = append(objects, tiles(f, isWide), charts(f, isWide), s.tablePanel(f), widget.NewText(exclusions(f), widget.StyleSecondary))
+		objects = append(objects,
+			tiles(f, isWide),
+			charts(f, isWide),
+			s.tablePanel(f),
+			widget.NewText(exclusions(f), widget.StyleSecondary),
+		)
 	}
 	var notice fyne.CanvasObject
 	if s.saveErr != nil {
@@ -174,13 +184,18 @@ func (s *Screen) tablePanel(f *protocol.Statistics) fyne.CanvasObject {
 	} else if len(notes) > 0 {
 		body = widget.Column(0, widget.WithPadding(theme.Gap, 4, widget.NewText(i18n.JoinWithDots(notes...), widget.StyleSecondary)), body)
 	}
-	return widget.NewTightPanel(widget.Column(0, widget.NewTabs(labels, s.tab, func(i int) { s.tab = i; s.redraw() }), body))
+	return widget.NewTightPanel(widget.Column(0, widget.NewTabs(labels, s.tab, func(i int) {
+		s.tab = i
+		s.redraw()
+	}), body))
 }
 
 func (s *Screen) exportButton() (export *widget.Button) {
 	export = widget.NewButton(i18n.T("stats.export"), widget.ButtonTinted, func() {
-		input.Menu{Options: input.MenuLabels(i18n.T("stats.xlsx"), i18n.T("stats.pdf"), i18n.T("stats.docx")),
-			OnPicked: func(i int) { s.save([]string{"xlsx", "pdf", "docx"}[i]) }}.ShowBelow(export)
+		input.Menu{
+			Options:  input.MenuLabels(i18n.T("stats.xlsx"), i18n.T("stats.pdf"), i18n.T("stats.docx")),
+			OnPicked: func(i int) { s.save([]string{"xlsx", "pdf", "docx"}[i]) },
+		}.ShowBelow(export)
 	}).WithIcon(icons.Download)
 	return export
 }

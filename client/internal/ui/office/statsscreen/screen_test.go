@@ -32,38 +32,80 @@ var (
 var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host) {
 	f.HoldRequests = true
 	f.Units.Room.People = map[roster.PersonID]roster.Person{secretary.ID: secretary, leader.ID: leader}
-	f.Units.Room.Org = org.State{Bodies: map[org.BodyID]org.Body{"committee": {ID: "committee", Name: "Ủy ban nhân dân thành phố"}},
-		Units: map[org.UnitID]org.Unit{"office": {ID: "office", Name: "Văn phòng HĐND và UBND"}}}
-	s := New(pane.NewStack(widget.Column(0)), f, f, Callbacks{Header: func(h widget.PageHeader) fyne.CanvasObject { return h.Build(nil) },
-		IsCompact: func() bool { return false }, CurrentUser: func() roster.Person { return secretary }, Save: f.Save, OpenOfficeExport: func() {}})
+	f.Units.Room.Org = org.State{
+		Bodies: map[org.BodyID]org.Body{"committee": {ID: "committee", Name: "Ủy ban nhân dân thành phố"}},
+		Units:  map[org.UnitID]org.Unit{"office": {ID: "office", Name: "Văn phòng HĐND và UBND"}},
+	}
+	s := New(pane.NewStack(widget.Column(0)), f, f, Callbacks{
+		Header:           func(h widget.PageHeader) fyne.CanvasObject { return h.Build(nil) },
+		IsCompact:        func() bool { return false },
+		CurrentUser:      func() roster.Person { return secretary },
+		Save:             f.Save,
+		OpenOfficeExport: func() {},
+	})
 	return s, s.host
 })
 
 func sampleFigures() protocol.Statistics {
-	f := protocol.Statistics{WholeOffice: true, RestrictedItems: 2,
-		Total:     protocol.MeetingFigures{Meetings: 46, Expected: 276, Attended: 257, Pages: 9000, PagesNotPrinted: 184_300},
-		UnitTotal: protocol.UnitFigures{TasksOnTime: 71, TasksLate: 4, TasksOverdue: 5, TasksOpen: 18}}
+	f := protocol.Statistics{
+		WholeOffice:     true,
+		RestrictedItems: 2,
+		Total:           protocol.MeetingFigures{Meetings: 46, Expected: 276, Attended: 257, Pages: 9000, PagesNotPrinted: 184_300},
+		UnitTotal:       protocol.UnitFigures{TasksOnTime: 71, TasksLate: 4, TasksOverdue: 5, TasksOpen: 18},
+	}
 	f.Period = org.Period{From: "2026-01-01", Until: "2026-12-31"}
 	for i, n := range []int{3, 2, 4, 3, 5, 4, 3, 3, 4, 5, 4, 6} {
-		f.Months = append(f.Months, protocol.MonthFigures{Month: fmt.Sprintf("2026-%02d", i+1), MeetingFigures: protocol.MeetingFigures{Meetings: n}})
+		f.Months = append(f.Months, protocol.MonthFigures{
+			Month:          fmt.Sprintf("2026-%02d", i+1),
+			MeetingFigures: protocol.MeetingFigures{Meetings: n},
+		})
 	}
 	ended := time.Date(2026, 11, 24, 4, 0, 0, 0, time.UTC)
 	f.Meetings = []protocol.MeetingStatistics{
-		{Title: "Phiên họp chuyên đề về giải ngân vốn đầu tư công", Ended: ended.AddDate(0, 0, -9), MeetingFigures: protocol.MeetingFigures{Expected: 1, Attended: 1, Unrecorded: 5}},
-		{Title: "Phiên họp thường kỳ Ủy ban nhân dân thành phố tháng 11 năm 2026", Ended: ended,
-			MeetingFigures: protocol.MeetingFigures{Minutes: 185, TimedMeetings: 1, Expected: 6, Attended: 5, Speeches: 14, MeetingsWithSpeeches: 1}}}
-	f.Polls = []protocol.PollStatistics{{Title: "Dự thảo Kế hoạch cải cách hành chính năm 2027", Ended: ended,
-		Replies: protocol.Replies{Asked: 6, Answered: 5}, Questions: protocol.VoteCounts{Passed: 2}}}
+		{
+			Title:          "Phiên họp chuyên đề về giải ngân vốn đầu tư công",
+			Ended:          ended.AddDate(0, 0, -9),
+			MeetingFigures: protocol.MeetingFigures{Expected: 1, Attended: 1, Unrecorded: 5},
+		},
+		{
+			Title: "Phiên họp thường kỳ Ủy ban nhân dân thành phố tháng 11 năm 2026",
+			Ended: ended,
+			MeetingFigures: protocol.MeetingFigures{
+				Minutes:              185,
+				TimedMeetings:        1,
+				Expected:             6,
+				Attended:             5,
+				Speeches:             14,
+				MeetingsWithSpeeches: 1,
+			},
+		}}
+	f.Polls = []protocol.PollStatistics{{
+		Title:     "Dự thảo Kế hoạch cải cách hành chính năm 2027",
+		Ended:     ended,
+		Replies:   protocol.Replies{Asked: 6, Answered: 5},
+		Questions: protocol.VoteCounts{Passed: 2},
+	}}
 	for i, p := range [][2]string{{"Đỗ Khắc Tường", "Chủ tịch UBND thành phố"}, {"Lưu Thị Hoài Ngân", "Phó Chủ tịch Thường trực"},
 		{"Nguyễn Hữu Trạch", "Giám đốc Sở Tài chính"}, {"Lê Bá Khoát", "Giám đốc Sở Xây dựng"}, {"Trịnh Công Thước", "Giám đốc Sở Y tế"}} {
-		f.People = append(f.People, protocol.PersonFigures{Name: p[0], Position: p[1], Sittings: 46 - 9*i, Attended: 45 - 9*i,
-			MeetingsWithSpeeches: 9, Speeches: 112 - 21*i, Replies: protocol.Replies{Asked: 21, Answered: 21 - i}})
+		f.People = append(f.People, protocol.PersonFigures{
+			Name:                 p[0],
+			Position:             p[1],
+			Sittings:             46 - 9*i,
+			Attended:             45 - 9*i,
+			MeetingsWithSpeeches: 9,
+			Speeches:             112 - 21*i,
+			Replies:              protocol.Replies{Asked: 21, Answered: 21 - i},
+		})
 	}
 	f.People = append(f.People, protocol.PersonFigures{Name: "Tạ Minh Khuê", Position: "Giám đốc Sở Nội vụ", Unrecorded: 1})
-	f.Units = []protocol.UnitFigures{{Unit: "Sở Công Thương", TasksOnTime: 8, TasksOpen: 2, TasksLate: 3}, {Unit: "Sở Nội vụ", TasksOpen: 2},
-		{Unit: "Sở Nông nghiệp và Môi trường", TasksOnTime: 13, TasksOpen: 3, TasksOverdue: 1}, {Documents: 11},
+	f.Units = []protocol.UnitFigures{
+		{Unit: "Sở Công Thương", TasksOnTime: 8, TasksOpen: 2, TasksLate: 3},
+		{Unit: "Sở Nội vụ", TasksOpen: 2},
+		{Unit: "Sở Nông nghiệp và Môi trường", TasksOnTime: 13, TasksOpen: 3, TasksOverdue: 1},
+		{Documents: 11},
 		{Unit: "Sở Tài chính", Documents: 30, LateDocuments: 6, TasksOnTime: 22, TasksOpen: 5, TasksLate: 1},
-		{Unit: "Sở Xây dựng", TasksOnTime: 17, TasksOpen: 6, TasksOverdue: 4}}
+		{Unit: "Sở Xây dựng", TasksOnTime: 17, TasksOpen: 6, TasksOverdue: 4},
+	}
 	return f
 }
 
@@ -96,7 +138,14 @@ func run(t *testing.T, test func(harness)) {
 
 func TestCalendarPeriod(t *testing.T) {
 	now := time.Date(2027, 12, 31, 18, 0, 0, 0, time.UTC) // already 2028 in Vietnam
-	want := []string{"{2028-01-01 2028-01-31}", "{2027-12-01 2027-12-31}", "{2028-01-01 2028-03-31}", "{2027-10-01 2027-12-31}", "{2028-01-01 2028-12-31}", "{2027-01-01 2027-12-31}"}
+	want := []string{
+		"{2028-01-01 2028-01-31}",
+		"{2027-12-01 2027-12-31}",
+		"{2028-01-01 2028-03-31}",
+		"{2027-10-01 2027-12-31}",
+		"{2028-01-01 2028-12-31}",
+		"{2027-01-01 2027-12-31}",
+	}
 	for i, p := range presetPeriods {
 		if got := fmt.Sprint(calendarPeriod(now, p.months, p.offset)); got != want[i] {
 			t.Errorf("%s is %s, want %s", p.labelKey, got, want[i])
@@ -167,8 +216,13 @@ func TestErrorsAreShownAndFilesAreSaved(t *testing.T) {
 
 func showUnrecorded(b harness) {
 	total := protocol.MeetingFigures{Meetings: 1, Expected: 1, Attended: 1, Unrecorded: 5, Pages: 10}
-	b.Fake.Requests[0].Respond(protocol.Statistics{Total: total, Meetings: make([]protocol.MeetingStatistics, 1), Months: sampleFigures().Months[:1],
-		UnitTotal: protocol.UnitFigures{TasksOpen: 4}, People: sampleFigures().People[5:]}, nil)
+	b.Fake.Requests[0].Respond(protocol.Statistics{
+		Total:     total,
+		Meetings:  make([]protocol.MeetingStatistics, 1),
+		Months:    sampleFigures().Months[:1],
+		UnitTotal: protocol.UnitFigures{TasksOpen: 4},
+		People:    sampleFigures().People[5:],
+	}, nil)
 }
 
 func TestUnknownFiguresShowTheirReason(t *testing.T) {
@@ -178,7 +232,11 @@ func TestUnknownFiguresShowTheirReason(t *testing.T) {
 		for _, text := range desktest.FindAll[*widget.Text](b.Canvas) {
 			shown = append(shown, text.Text())
 		}
-		for _, want := range []string{"–|thành viên có mặt\n(chưa điểm danh)", "–|nhiệm vụ hoàn thành đúng hạn\n(chưa đến hạn)", "–|trang không phải in"} {
+		for _, want := range []string{
+			"–|thành viên có mặt\n(chưa điểm danh)",
+			"–|nhiệm vụ hoàn thành đúng hạn\n(chưa đến hạn)",
+			"–|trang không phải in",
+		} {
 			if all := strings.Join(shown, "|"); !strings.Contains(all, want) || strings.Contains(all, "%") {
 				t.Errorf("want %q and no percentage in %q", want, all)
 			}
@@ -201,7 +259,10 @@ func TestSharesSortByValue(t *testing.T) {
 func TestLongPeriodHasAColumnForEachYear(t *testing.T) {
 	var months []protocol.MonthFigures
 	for i := range 30 {
-		months = append(months, protocol.MonthFigures{Month: fmt.Sprintf("%d-%02d", 2024+i/12, i%12+1), MeetingFigures: protocol.MeetingFigures{Meetings: 1}})
+		months = append(months, protocol.MonthFigures{
+			Month:          fmt.Sprintf("%d-%02d", 2024+i/12, i%12+1),
+			MeetingFigures: protocol.MeetingFigures{Meetings: 1},
+		})
 	}
 	if _, columns := meetingColumns(months); fmt.Sprint(columns) != "[{2024 12} {2025 12} {2026 6}]" {
 		t.Errorf("columns %v", columns)
@@ -232,7 +293,9 @@ func TestOfficeExportWaitsForTheSecondPerson(t *testing.T) {
 		answer(b)
 		b.PressButton(i18n.T("office_export.request"))
 		sent := answer(b, waiting)
-		if sent != "POST /v1/export-approvals" || b.ShowsText(i18n.T("office_export.continue")) || b.ShowsText(i18n.T("office_export.approve")) {
+		if sent != "POST /v1/export-approvals" ||
+			b.ShowsText(i18n.T("office_export.continue")) ||
+			b.ShowsText(i18n.T("office_export.approve")) {
 			t.Errorf("after %s, the secretary can go on alone", sent)
 		}
 		b.Host.Back()

@@ -38,7 +38,12 @@ var tabs = []tab{
 func (t tab) fill(to *table.Table, f *protocol.Statistics) (notes []string) {
 	var columns []table.Column
 	for i, key := range t.nameKeys {
-		columns = append(columns, table.Column{Title: i18n.T(key), Width: 180, Stretch: float32(3 + i), Wraps: key == "stats.member"})
+		columns = append(columns, table.Column{
+			Title:   i18n.T(key),
+			Width:   180,
+			Stretch: float32(3 + i),
+			Wraps:   key == "stats.member",
+		})
 	}
 	for _, key := range t.figureKeys {
 		columns = append(columns, table.Column{Title: i18n.T(key), Width: 140, Stretch: 1, IsFigure: true})
@@ -96,7 +101,10 @@ func memberCells(f *protocol.Statistics) (rows [][]table.Cell) {
 
 func meetingCells(f *protocol.Statistics) (rows [][]table.Cell) {
 	for _, m := range slices.Backward(f.Meetings) {
-		length := table.Cell{Text: i18n.FormatHoursAndMinutes(time.Duration(m.Minutes) * time.Minute), SortKey: fmt.Sprintf("%06d", m.Minutes)}
+		length := table.Cell{
+			Text:    i18n.FormatHoursAndMinutes(time.Duration(m.Minutes) * time.Minute),
+			SortKey: fmt.Sprintf("%06d", m.Minutes),
+		}
 		rows = append(rows, []table.Cell{{Text: cmp.Or(m.Title, i18n.T("state.restricted"))}, dateCell(m.Ended),
 			ifKnown(m.TimedMeetings > 0, length, "stats.not_recorded"), shareCell(m.Attendance(), "stats.no_roll_call"),
 			countCell(m.Unrecorded), ifKnown(m.MeetingsWithSpeeches > 0, countCell(m.Speeches), "stats.not_recorded")})

@@ -101,7 +101,14 @@ func TestSelectReminderSchedule(t *testing.T) {
 
 func TestReminderPresetsMatchDescriptions(t *testing.T) {
 	due := time.Date(2026, 10, 16, 8, 0, 0, 0, workday.VietnamTimeZone) // a Friday
-	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, AssignedAt: due.AddDate(0, -1, 0), Assigner: currentUser, Assignee: sampleDirector}
+	x := task.Task{
+		ID:         "t",
+		Due:        due.Format(time.DateOnly),
+		State:      task.Accepted,
+		AssignedAt: due.AddDate(0, -1, 0),
+		Assigner:   currentUser,
+		Assignee:   sampleDirector,
+	}
 	mornings := task.NewReminderSchedule(workday.Calendar{}, 7*time.Hour, due)
 	for _, r := range reminderPresets {
 		x.Rules = r.rules

@@ -97,7 +97,15 @@ func (v *assignTaskForm) draftStorageKey() string {
 func (v *assignTaskForm) Draw() fyne.CanvasObject {
 	if !v.candidates.CanAssign {
 		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil)), nil)
+		return widget.NewTopMiddleBottomLayout(
+			top,
+			pane.FillScrollWithColumn(
+				v.scroll,
+				pane.ListWidth,
+				widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil),
+			),
+			nil,
+		)
 	}
 	before := v.Field
 	v.EnsureField(v.Shell, v.draftStorageKey(), func() *input.TextField {
@@ -118,7 +126,9 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 	give := widget.NewButton(i18n.T("task.give_now"), widget.ButtonFilled, v.submit).WithIcon(icons.Send)
 	objects := []fyne.CanvasObject{v.Field, v.detailsComponent.Object()}
 	if parent, exists := v.Tasks.Task(v.initialDraft.Parent); exists {
-		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(parent.Task), widget.StyleStrong.Colored(theme.SecondaryTextColor))}, objects...)
+		objects = append([]fyne.CanvasObject{
+			widget.NewText(taskTitle(parent.Task), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
+		}, objects...)
 	}
 	if old, exists := v.Tasks.Task(v.initialDraft.Revises); exists {
 		give.SetLabel(i18n.T("common.save"))

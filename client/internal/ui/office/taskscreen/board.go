@@ -43,7 +43,14 @@ func (v *taskBoard) filterControls() fyne.CanvasObject {
 	statuses := []string{i18n.T("task.going"), i18n.T("task.late"), i18n.T("task.waiting"), i18n.T("task.over")}
 	orders := []string{i18n.T("task.by_day"), i18n.T("task.by_unit"), i18n.T("task.by_meeting")}
 	if v.Shell.IsPhoneWidth() && !v.filtersExpanded {
-		return widget.NewWrappingRow(8, widget.NewButton(display.JoinWithDots(statuses[v.query.Status], orders[v.query.GroupBy]), widget.ButtonTinted, func() { v.collapseFilters(false) }).WithIcon(icons.ChevronDown))
+		return widget.NewWrappingRow(
+			8,
+			widget.NewButton(
+				display.JoinWithDots(statuses[v.query.Status], orders[v.query.GroupBy]),
+				widget.ButtonTinted,
+				func() { v.collapseFilters(false) },
+			).WithIcon(icons.ChevronDown),
+		)
 	}
 	return widget.Column(8,
 		input.NewChoice(statuses, int(v.query.Status), func(i int) {
@@ -94,7 +101,11 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject 
 			if g.OverdueCount > 0 {
 				late = i18n.N("task.late_count", g.OverdueCount)
 			}
-			out = append(out, widget.WithPadding(0, 6, widget.Column(2, widget.NewText(name, widget.StyleCardTitle), widget.NewText(display.JoinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary))))
+			out = append(out, widget.WithPadding(0, 6, widget.Column(
+				2,
+				widget.NewText(name, widget.StyleCardTitle),
+				widget.NewText(display.JoinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary),
+			)))
 		}
 		for _, r := range g.Rows[:min(left, len(g.Rows))] {
 			out = append(out, v.TaskCard(r))

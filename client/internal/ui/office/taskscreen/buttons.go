@@ -78,7 +78,11 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 	for _, w := range pendingRequests(r) {
 		switch who := v.authorName(w.By); w.eventKind {
 		case task.Asked{}.Kind():
-			panel(i18n.T(w.messageTranslationKey, who), w.Text, taskAction{"task.answer", icons.Pencil, v.newFormOpenHandler(answerQuestionAction)})
+			panel(i18n.T(w.messageTranslationKey, who), w.Text, taskAction{
+				"task.answer",
+				icons.Pencil,
+				v.newFormOpenHandler(answerQuestionAction),
+			})
 		case task.ExtensionRequested{}.Kind():
 			until := i18n.T("task.no_due")
 			if w.Due != "" {
@@ -90,13 +94,26 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 			}
 			panel(i18n.T(w.messageTranslationKey, who, until), w.Text, grant, v.declineAction(w))
 		case task.ReassignRequested{}.Kind():
-			panel(i18n.T(w.messageTranslationKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() {
-				v.showCommandResult(a.Commands.SubmitTask(task.Reassign{Ref: task.Ref{Task: v.id}, Step: tasks.NewStepID(), To: task.Party{Person: w.To.Person}}))
-			}}, v.declineAction(w))
+			panel(
+				i18n.T(w.messageTranslationKey, who, display.JoinWithDots(w.To.Name, w.To.Position)),
+				w.Text,
+				taskAction{"task.grant", icons.Check, func() {
+					v.showCommandResult(a.Commands.SubmitTask(task.Reassign{
+						Ref:  task.Ref{Task: v.id},
+						Step: tasks.NewStepID(),
+						To:   task.Party{Person: w.To.Person},
+					}))
+				}},
+				v.declineAction(w),
+			)
 		}
 	}
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
-		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{"task.do.change_lead", icons.Users, v.newFormOpenHandler(reassignTaskAction)})
+		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{
+			"task.do.change_lead",
+			icons.Users,
+			v.newFormOpenHandler(reassignTaskAction),
+		})
 	}
 	return out, next
 }
@@ -129,9 +146,17 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	a := v.Area
 	report := taskAction{"task.do.report", icons.FileText, v.newFormOpenHandler(reportProgressAction)}
 	ask := taskAction{"task.do.ask", icons.Info, v.newFormOpenHandler(askQuestionAction)}
-	assigneeActions := []taskAction{{"task.do.more_time", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}, {"task.do.pass", icons.Users, v.newFormOpenHandler(reassignTaskAction)}}
-	assignerActions := []taskAction{{"task.do.amend", icons.Pencil, v.openTaskEditor}, {"task.do.set_due", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}, {"task.do.change_lead", icons.Users, v.newFormOpenHandler(reassignTaskAction)},
-		{"task.remind", icons.Bell, v.openReminders}, {"task.do.withdraw", icons.X, v.newFormOpenHandler(withdrawTaskAction)}}
+	assigneeActions := []taskAction{
+		{"task.do.more_time", icons.Clock, v.newFormOpenHandler(changeDueDateAction)},
+		{"task.do.pass", icons.Users, v.newFormOpenHandler(reassignTaskAction)},
+	}
+	assignerActions := []taskAction{
+		{"task.do.amend", icons.Pencil, v.openTaskEditor},
+		{"task.do.set_due", icons.Clock, v.newFormOpenHandler(changeDueDateAction)},
+		{"task.do.change_lead", icons.Users, v.newFormOpenHandler(reassignTaskAction)},
+		{"task.remind", icons.Bell, v.openReminders},
+		{"task.do.withdraw", icons.X, v.newFormOpenHandler(withdrawTaskAction)},
+	}
 	confirm := taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) }}
 	if r.CanAssignSubtasks {
 		part := taskAction{"task.do.part", icons.Users, v.assignSubtask}
@@ -149,15 +174,23 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	case r.IsAssignee && r.IsApprover: // the user is both assigner and assignee
 		return []taskAction{confirm, report}, assignerActions
 	case r.IsAssignee && r.State == task.Open:
-		return []taskAction{{"task.do.accept", icons.Check, func() { v.showCommandResult(a.Commands.SubmitTask(task.Accept{Ref: task.Ref{Task: v.id}})) }}, ask}, assigneeActions
+		return []taskAction{
+			{"task.do.accept", icons.Check, func() { v.showCommandResult(a.Commands.SubmitTask(task.Accept{Ref: task.Ref{Task: v.id}})) }},
+			ask,
+		}, assigneeActions
 	case r.IsAssignee && r.State == task.Submitted:
 		return []taskAction{report}, nil
 	case r.IsAssignee:
-		return []taskAction{{"task.do.hand_in", icons.Check, v.newFormOpenHandler(submitResultAction)}, report}, append(assigneeActions, ask)
+		return []taskAction{
+			{"task.do.hand_in", icons.Check, v.newFormOpenHandler(submitResultAction)},
+			report,
+		}, append(assigneeActions, ask)
 	case r.IsApprover && r.State == task.Submitted:
 		return nil, assignerActions
 	case r.IsApprover:
-		return []taskAction{{"task.do.tell", icons.Pencil, v.newFormOpenHandler(answerQuestionAction)}}, append([]taskAction{confirm}, assignerActions...)
+		return []taskAction{
+			{"task.do.tell", icons.Pencil, v.newFormOpenHandler(answerQuestionAction)},
+		}, append([]taskAction{confirm}, assignerActions...)
 	}
 	return []taskAction{report, ask}, nil
 }

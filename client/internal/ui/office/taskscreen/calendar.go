@@ -47,7 +47,11 @@ func (v *taskCalendar) Model() any {
 
 func (v *taskCalendar) Draw() fyne.CanvasObject {
 	b := pane.FillScrollWithColumn(v.scroll, 640, append(v.feed.Status(), v.buildContent()...)...)
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	return widget.NewTopMiddleBottomLayout(
+		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))),
+		nil,
+	)
 }
 
 func (v *taskCalendar) buildContent() []fyne.CanvasObject {
@@ -63,11 +67,20 @@ func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 		return nil
 	case feedURL == "":
 		return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_what"), widget.StyleBody),
-			widget.NewWrappingRow(theme.Gap, button("task.calendar_make", widget.ButtonFilled, icons.Plus, renew).WithHeight(widget.ButtonHeightLarge))}
+			widget.NewWrappingRow(
+				theme.Gap,
+				button("task.calendar_make", widget.ButtonFilled, icons.Plus, renew).WithHeight(widget.ButtonHeightLarge),
+			)}
 	}
 	sure := func(key string, do func()) func() {
 		return func() {
-			v.Shell.Confirm(widget.Confirmation{Title: i18n.T(key) + "?", HelpText: i18n.T("task.calendar_old"), YesLabel: i18n.T(key), NoLabel: i18n.T("common.cancel"), Destructive: true}, do)
+			v.Shell.Confirm(widget.Confirmation{
+				Title:       i18n.T(key) + "?",
+				HelpText:    i18n.T("task.calendar_old"),
+				YesLabel:    i18n.T(key),
+				NoLabel:     i18n.T("common.cancel"),
+				Destructive: true,
+			}, do)
 		}
 	}
 	return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_how"), widget.StyleBody),
@@ -77,6 +90,9 @@ func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 			v.Shell.ShowSuccess(i18n.T("desk.copied"))
 		}).WithHeight(widget.ButtonHeightLarge)),
 		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),
-		widget.NewWrappingRow(theme.Gap, button("task.calendar_renew", widget.ButtonTinted, icons.RefreshCw, sure("task.calendar_renew", renew)),
-			button("task.calendar_end", widget.ButtonDestructive, icons.X, sure("task.calendar_end", v.revokeFeedURL)))}
+		widget.NewWrappingRow(
+			theme.Gap,
+			button("task.calendar_renew", widget.ButtonTinted, icons.RefreshCw, sure("task.calendar_renew", renew)),
+			button("task.calendar_end", widget.ButtonDestructive, icons.X, sure("task.calendar_end", v.revokeFeedURL)),
+		)}
 }

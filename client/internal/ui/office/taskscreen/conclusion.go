@@ -67,14 +67,23 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 		if w.DueDate != "" {
 			due = i18n.T("task.due", display.FormatDueDate(w.DueDate))
 		}
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.Plus}, Title: display.Truncate(w.Description, maxTaskTitleRunes), Subtitle: display.JoinWithDots(lead, due), ShowChevron: true}
+		data := widget.CardData{
+			Badge:       widget.Badge{Icon: icons.Plus},
+			Title:       display.Truncate(w.Description, maxTaskTitleRunes),
+			Subtitle:    display.JoinWithDots(lead, due),
+			ShowChevron: true,
+		}
 		out = append(out, widget.NewCard(data, func() { a.openAssignTaskForm(w) }))
 	}
 	for _, r := range set.AssignedTasks {
 		out = append(out, a.TaskCard(r))
 	}
 	if set.CanAssign {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.ButtonTinted, func() { a.openAssignTaskForm(set.BlankDraft) }).WithIcon(icons.Plus)))
+		out = append(out, widget.NewWrappingRow(
+			theme.Gap,
+			widget.NewButton(i18n.T("task.give_other"), widget.ButtonTinted, func() { a.openAssignTaskForm(set.BlankDraft) }).
+				WithIcon(icons.Plus),
+		))
 	}
 	return out
 }

@@ -38,10 +38,24 @@ func (v *taskExportPage) Draw() fyne.CanvasObject {
 	which := input.NewChoice([]string{i18n.T("task.going"), i18n.T("task.with_over")}, at, func(i int) { v.includeClosed = i == 1 })
 	var forms []fyne.CanvasObject
 	for _, f := range []struct{ key, form string }{{"official.excel", "xlsx"}, {"official.pdf", "pdf"}, {"official.word", "docx"}} {
-		forms = append(forms, widget.NewButton(i18n.T(f.key), widget.ButtonTinted, func() { v.save(f.form) }).WithIcon(icons.Download).WithHeight(widget.ButtonHeightLarge))
+		forms = append(forms,
+			widget.NewButton(i18n.T(f.key), widget.ButtonTinted, func() { v.save(f.form) }).
+				WithIcon(icons.Download).
+				WithHeight(widget.ButtonHeightLarge),
+		)
 	}
-	b := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, which, widget.NewWrappingRow(theme.Gap, forms...), widget.NewText(i18n.T("task.save_help"), widget.StyleSecondary))
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
+	b := pane.FillScrollWithColumn(
+		v.scroll,
+		pane.ListWidth,
+		which,
+		widget.NewWrappingRow(theme.Gap, forms...),
+		widget.NewText(i18n.T("task.save_help"), widget.StyleSecondary),
+	)
+	return widget.NewTopMiddleBottomLayout(
+		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))),
+		nil,
+	)
 }
 
 func (v *taskExportPage) save(format string) {

@@ -148,9 +148,12 @@ func TestTaskReportScreenshots(t *testing.T) {
 
 func TestTaskReportScreensAreNotClipped(t *testing.T) {
 	for name, c := range taskReportScreens() {
-		screentest.AssertNotClipped(t, []screentest.Case{{name, fakeWithTasks, withSaveDialog(c.look), screentest.TabletSize, func(s *screentest.Harness) {
-			c.then(s)
-			s.RunQueuedWork()
-		}}})
+		screentest.AssertNotClipped(
+			t,
+			[]screentest.Case{{name, fakeWithTasks, withSaveDialog(c.look), screentest.TabletSize, func(s *screentest.Harness) {
+				c.then(s)
+				s.RunQueuedWork()
+			}}},
+		)
 	}
 }

@@ -18,7 +18,9 @@ import (
 
 // recentFirst returns the possible assignees, starting with the recent ones.
 func recentFirst(o tasks.AssignOptions) []device.PersonRow {
-	others := slices.DeleteFunc(slices.Clone(o.People), func(p device.PersonRow) bool { return indexOfPerson(o.RecentAssignees, p.ID) >= 0 })
+	others := slices.DeleteFunc(slices.Clone(o.People), func(p device.PersonRow) bool {
+		return indexOfPerson(o.RecentAssignees, p.ID) >= 0
+	})
 	return slices.Concat(o.RecentAssignees, others)
 }
 
@@ -28,13 +30,23 @@ func indexOfPerson(people []device.PersonRow, id meeting.PersonID) int {
 
 // personField selects one of people. selected may be empty.
 func personField(labelKey string, people []device.PersonRow, selected meeting.PersonID, onPicked func(meeting.PersonID)) fyne.CanvasObject {
-	field := input.NewDropDown(i18n.T(labelKey), display.PersonOptions(people), indexOfPerson(people, selected), func(i int) { onPicked(people[i].ID) })
+	field := input.NewDropDown(
+		i18n.T(labelKey),
+		display.PersonOptions(people),
+		indexOfPerson(people, selected),
+		func(i int) { onPicked(people[i].ID) },
+	)
 	field.Placeholder = i18n.T("task.choose_person")
 	return field
 }
 
 // helpersField selects any number of people other than the assignee. onChanged is called when its menu closes.
-func helpersField(people []device.PersonRow, assignee meeting.PersonID, helpers []meeting.PersonID, onChanged func([]meeting.PersonID)) fyne.CanvasObject {
+func helpersField(
+	people []device.PersonRow,
+	assignee meeting.PersonID,
+	helpers []meeting.PersonID,
+	onChanged func([]meeting.PersonID),
+) fyne.CanvasObject {
 	// The helpers come first, because a menu shows only the start of a long list.
 	var listed []device.PersonRow
 	var names []string
@@ -75,13 +87,17 @@ func (a *Area) dueDateField(dueDate string, onPicked func(dueDate string)) fyne.
 		text = display.FormatDueDate(dueDate)
 	}
 	return input.NewDropDownField(i18n.T("task.due_label"), text, i18n.T("task.no_due"), input.Calendar{
-		Today: parse(a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate), Selected: parse(dueDate), NoPast: true, NoneLabel: i18n.T("task.no_due"),
-		DaysOff: func(first time.Time) []bool { return a.Tasks.TaskMonthCalendar(first).DaysOff },
+		Today:     parse(a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate),
+		Selected:  parse(dueDate),
+		NoPast:    true,
+		NoneLabel: i18n.T("task.no_due"),
+		DaysOff:   func(first time.Time) []bool { return a.Tasks.TaskMonthCalendar(first).DaysOff },
 		OnPicked: func(day time.Time) {
 			if day.IsZero() {
 				onPicked("")
 				return
 			}
 			onPicked(day.Format(time.DateOnly))
-		}})
+		},
+	})
 }

@@ -49,7 +49,11 @@ type tasksPage struct {
 }
 
 func newTasksPage(a *Area) *tasksPage {
-	return &tasksPage{Area: a, scroll: pane.NewScroll(), register: a.Shell.NewRegister(i18n.T("place.tasks"), func(id string) { a.OpenTask(task.ID(id)) })}
+	return &tasksPage{
+		Area:     a,
+		scroll:   pane.NewScroll(),
+		register: a.Shell.NewRegister(i18n.T("place.tasks"), func(id string) { a.OpenTask(task.ID(id)) }),
+	}
 }
 
 type tasksModel struct {
@@ -198,10 +202,12 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 	if v.showClosed {
 		group("task.over", finished)
 	} else if len(finished) > 0 {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("task.show_over", len(finished)), widget.ButtonTinted, func() {
-			v.showClosed = true
-			v.Shell.Redraw()
-		}).WithIcon(icons.Check)))
+		out = append(out,
+			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.N("task.show_over", len(finished)), widget.ButtonTinted, func() {
+				v.showClosed = true
+				v.Shell.Redraw()
+			}).WithIcon(icons.Check)),
+		)
 	}
 	return out
 }
@@ -221,7 +227,13 @@ func (a *Area) TaskCard(r tasks.TaskRow) fyne.CanvasObject {
 	if r.IsApprover && !r.IsAssignee {
 		who = i18n.T("task.by", r.Assignee.Name)
 	}
-	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(who, dueDateLabel(r)), Chips: taskChips(r), ShowChevron: true}
+	data := widget.CardData{
+		Badge:       taskIcon(r),
+		Title:       taskTitle(r.Task),
+		Subtitle:    display.JoinWithDots(who, dueDateLabel(r)),
+		Chips:       taskChips(r),
+		ShowChevron: true,
+	}
 	return widget.NewCard(data, func() { a.OpenTask(r.ID) })
 }
 

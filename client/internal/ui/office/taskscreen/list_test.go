@@ -13,9 +13,15 @@ import (
 // Without an update, finished tasks and tasks that the user assigned are behind a button.
 func TestEveryTaskCountedAsUpdatedIsListed(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.TaskBoard = tasks.Board{Loaded: true,
-		AssignedToUser: []tasks.TaskRow{{IsAssignee: true, HasUnseenChange: true, Task: task.Task{ID: "done", Description: "Rà soát quỹ đất", State: task.Confirmed}}},
-		AssignedByUser: []tasks.TaskRow{{IsApprover: true, HasUnseenChange: true, Task: task.Task{ID: "given", Description: "Lập dự toán", State: task.Accepted}}}}
+	f.TaskBoard = tasks.Board{
+		Loaded: true,
+		AssignedToUser: []tasks.TaskRow{
+			{IsAssignee: true, HasUnseenChange: true, Task: task.Task{ID: "done", Description: "Rà soát quỹ đất", State: task.Confirmed}},
+		},
+		AssignedByUser: []tasks.TaskRow{
+			{IsApprover: true, HasUnseenChange: true, Task: task.Task{ID: "given", Description: "Lập dự toán", State: task.Accepted}},
+		},
+	}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Push(newTasksPage(areaUnderTest(s)))
 	for _, want := range []string{i18n.T("task.updated"), "Rà soát quỹ đất", "Lập dự toán"} {
@@ -31,7 +37,9 @@ func TestDeskShowsTheFirstAssignedTaskAndOpensItBesideTheTable(t *testing.T) {
 	f.TaskBoard = tasks.Board{Loaded: true}
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 	s.Push(newTasksPage(areaUnderTest(s)))
-	f.TaskBoard.AssignedByUser = []tasks.TaskRow{{IsApprover: true, Task: task.Task{ID: "given", Description: "Lập dự toán", State: task.Open}}}
+	f.TaskBoard.AssignedByUser = []tasks.TaskRow{
+		{IsApprover: true, Task: task.Task{ID: "given", Description: "Lập dự toán", State: task.Open}},
+	}
 	s.Update()
 	if !s.ShowsText("Lập dự toán") {
 		t.Error("the task is on another tab")
@@ -52,7 +60,12 @@ func TestDeskListsWhatTheChairAssignedInTheUsersMeetings(t *testing.T) {
 	if !areaUnderTest(s).LacksTasks("m", "i1") {
 		t.Error("no task is assigned yet")
 	}
-	f.OthersTasks = []tasks.TaskRow{{IsReadOnly: true, Task: task.Task{ID: "t", Description: "Lập dự toán", State: task.Open, Source: task.Source{Meeting: "m", Item: "i1"}}}}
+	f.OthersTasks = []tasks.TaskRow{
+		{
+			IsReadOnly: true,
+			Task:       task.Task{ID: "t", Description: "Lập dự toán", State: task.Open, Source: task.Source{Meeting: "m", Item: "i1"}},
+		},
+	}
 	s.Push(newTasksPage(areaUnderTest(s)))
 	if !s.ShowsText("Lập dự toán") {
 		t.Error("the chair's task is not listed")

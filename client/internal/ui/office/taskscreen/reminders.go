@@ -21,8 +21,19 @@ type reminderPreset struct {
 // reminderPresets lists the selectable schedules. The first is the room's default.
 var reminderPresets = []reminderPreset{
 	{"task.remind.usual", icons.Bell, nil},
-	{"task.remind.often", icons.Bell, &task.ReminderRules{Before: []int{10, 5, 3, 2, 1, 0}, Late: 1, Escalate: 1, Wait: 1, Again: 1}},
-	{"task.remind.last", icons.Bell, &task.ReminderRules{Before: []int{0}, Late: 1, Escalate: task.DefaultReminderRules.Escalate, Wait: task.DefaultReminderRules.Wait}},
+	{"task.remind.often", icons.Bell, &task.ReminderRules{
+		Before:   []int{10, 5, 3, 2, 1, 0},
+		Late:     1,
+		Escalate: 1,
+		Wait:     1,
+		Again:    1,
+	}},
+	{"task.remind.last", icons.Bell, &task.ReminderRules{
+		Before:   []int{0},
+		Late:     1,
+		Escalate: task.DefaultReminderRules.Escalate,
+		Wait:     task.DefaultReminderRules.Wait,
+	}},
 	{"task.remind.never", icons.X, &task.ReminderRules{}},
 }
 
@@ -84,5 +95,9 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 		}))
 	}
 	objects = append(objects, widget.NewText(i18n.T("task.remind.when"), widget.StyleSecondary))
-	return widget.NewTopMiddleBottomLayout(a.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(
+		a.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...),
+		nil,
+	)
 }

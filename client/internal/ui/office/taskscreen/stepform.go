@@ -45,9 +45,13 @@ func reportProgressAction(v *taskPage) taskFormAction {
 }
 
 func submitResultAction(v *taskPage) taskFormAction {
-	return taskFormAction{labelTranslationKey: "task.do.hand_in", commentOptional: true, sendWithFiles: func(text string, files []task.File) error {
-		return v.Steps.SubmitTaskResult(v.id, text, files...)
-	}}
+	return taskFormAction{
+		labelTranslationKey: "task.do.hand_in",
+		commentOptional:     true,
+		sendWithFiles: func(text string, files []task.File) error {
+			return v.Steps.SubmitTaskResult(v.id, text, files...)
+		},
+	}
 }
 
 func askQuestionAction(v *taskPage) taskFormAction {
@@ -78,13 +82,22 @@ func withdrawTaskAction(v *taskPage) taskFormAction {
 	if v.data.Row.NeedsRevision {
 		reason = i18n.T("task.needs_revision")
 	}
-	return taskFormAction{labelTranslationKey: "task.do.withdraw", commentIsReason: true, initialComment: reason, send: func(f *taskForm) error {
-		return v.Commands.SubmitTask(task.Withdraw{Ref: task.Ref{Task: v.id}, Text: f.comment()})
-	}}
+	return taskFormAction{
+		labelTranslationKey: "task.do.withdraw",
+		commentIsReason:     true,
+		initialComment:      reason,
+		send: func(f *taskForm) error {
+			return v.Commands.SubmitTask(task.Withdraw{Ref: task.Ref{Task: v.id}, Text: f.comment()})
+		},
+	}
 }
 
 func changeDueDateAction(v *taskPage) taskFormAction {
-	s := taskFormAction{labelTranslationKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDeadline(v.id, f.dueDate, f.comment()) }}
+	s := taskFormAction{
+		labelTranslationKey: "task.do.more_time",
+		needsDate:           true,
+		send:                func(f *taskForm) error { return v.Steps.SetTaskDeadline(v.id, f.dueDate, f.comment()) },
+	}
 	if v.data.Row.IsApprover {
 		s.labelTranslationKey = "task.do.set_due"
 		s.commentOptional = true
@@ -94,7 +107,12 @@ func changeDueDateAction(v *taskPage) taskFormAction {
 
 func reassignTaskAction(v *taskPage) taskFormAction {
 	s := taskFormAction{labelTranslationKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error {
-		return v.Commands.SubmitTask(task.Reassign{Ref: task.Ref{Task: v.id}, Step: tasks.NewStepID(), To: task.Party{Person: f.person}, Text: f.comment()})
+		return v.Commands.SubmitTask(task.Reassign{
+			Ref:  task.Ref{Task: v.id},
+			Step: tasks.NewStepID(),
+			To:   task.Party{Person: f.person},
+			Text: f.comment(),
+		})
 	}}
 	if v.data.Row.IsApprover {
 		s.labelTranslationKey = "task.do.change_lead"
@@ -215,8 +233,17 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 			objects = append(objects, display.UploadRow(f.Shell, u, detach, f.Admin.RetryUpload))
 			continue
 		}
-		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() { detach(u.ID); f.Shell.Update() }).WithLabelBeside()
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.FileText, theme.PositiveColor, 24), widget.NewText(u.Name, widget.StyleBody), remove))
+		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() {
+			detach(u.ID)
+			f.Shell.Update()
+		}).WithLabelBeside()
+		objects = append(objects, widget.Row(
+			10,
+			1,
+			widget.NewIcon(icons.FileText, theme.PositiveColor, 24),
+			widget.NewText(u.Name, widget.StyleBody),
+			remove,
+		))
 		objects = append(objects, display.UploadBanner(u)...)
 	}
 	if attachments.SendPending {

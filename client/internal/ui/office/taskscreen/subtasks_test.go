@@ -18,7 +18,21 @@ func fakeWithSubtasks() *screentest.Fake {
 	going := &f.TaskBoard.AssignedToUser[3]
 	going.CanAssignSubtasks = true
 	part := func(id, what, due string, lead task.Party, state task.State) tasks.TaskRow {
-		return tasks.TaskRow{IsApprover: true, DaysFromDeadline: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.SampleMeetingTime, UpdatedAt: screentest.SampleMeetingTime}}
+		return tasks.TaskRow{
+			IsApprover:       true,
+			DaysFromDeadline: 12,
+			Task: task.Task{
+				ID:          task.ID(id),
+				Description: what,
+				Due:         due,
+				Assigner:    currentUser,
+				Assignee:    lead,
+				State:       state,
+				Parent:      going.ID,
+				AssignedAt:  screentest.SampleMeetingTime,
+				UpdatedAt:   screentest.SampleMeetingTime,
+			},
+		}
 	}
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
 	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", sampleDirector, task.Accepted)
@@ -101,5 +115,9 @@ func TestSubtaskCannotBeAssignedToParentTaskAssigner(t *testing.T) {
 }
 
 func sameTaskDraft(a, b tasks.TaskDraft) bool {
-	return a.Description == b.Description && a.Assignee == b.Assignee && a.DueDate == b.DueDate && a.Assigner == b.Assigner && a.Parent == b.Parent
+	return a.Description == b.Description &&
+		a.Assignee == b.Assignee &&
+		a.DueDate == b.DueDate &&
+		a.Assigner == b.Assigner &&
+		a.Parent == b.Parent
 }

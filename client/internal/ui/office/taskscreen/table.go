@@ -29,13 +29,21 @@ func taskTable(all []tasks.TaskRow) ([]table.Column, []table.Row) {
 	rows := make([]table.Row, len(all))
 	for i, r := range all {
 		title, _, _ := strings.Cut(r.Description, "\n")
-		rows[i] = table.Row{ID: string(r.ID), Cells: []table.Cell{{Text: title}, {Text: r.Assignee.Name, SortKey: text.NameSortKey(r.Assignee.Name)},
-			{Text: r.Assignee.Unit}, {Text: r.Assigner.Name, SortKey: text.NameSortKey(r.Assigner.Name)},
-			{Text: datefmt.Day(r.Due), SortKey: cmp.Or(r.Due, "none")}, stateCell(r)}}
+		rows[i] = table.Row{
+			ID: string(r.ID),
+			Cells: []table.Cell{{Text: title}, {Text: r.Assignee.Name, SortKey: text.NameSortKey(r.Assignee.Name)},
+				{Text: r.Assignee.Unit}, {Text: r.Assigner.Name, SortKey: text.NameSortKey(r.Assigner.Name)},
+				{Text: datefmt.Day(r.Due), SortKey: cmp.Or(r.Due, "none")}, stateCell(r)},
+		}
 	}
-	return []table.Column{{Title: i18n.T("task.column_task"), Width: 120, Stretch: 4}, {Title: i18n.T("task.column_assignee"), Width: 190, Wraps: true},
-		{Title: i18n.T("desk.person_unit"), Width: 110, Stretch: 1, IsFilter: true}, {Title: i18n.T("task.column_assigner"), Width: 180, Wraps: true},
-		{Title: i18n.T("task.column_due"), Width: 115}, {Title: i18n.T("schedule.state"), Width: 210, IsFilter: true}}, rows
+	return []table.Column{
+		{Title: i18n.T("task.column_task"), Width: 120, Stretch: 4},
+		{Title: i18n.T("task.column_assignee"), Width: 190, Wraps: true},
+		{Title: i18n.T("desk.person_unit"), Width: 110, Stretch: 1, IsFilter: true},
+		{Title: i18n.T("task.column_assigner"), Width: 180, Wraps: true},
+		{Title: i18n.T("task.column_due"), Width: 115},
+		{Title: i18n.T("schedule.state"), Width: 210, IsFilter: true},
+	}, rows
 }
 
 // stateCell names one of a few states, so that they can be filtered.

@@ -17,16 +17,38 @@ func fakeWithTaskOfRemovedAssigner() *screentest.Fake {
 	f := fakeWithTasks()
 	gone := sampleChair
 	gone.RemovedAt = screentest.SampleMeetingTime
-	f.TaskBoard.AssignedByUser = append([]tasks.TaskRow{{CanTakeOver: true, NeedsAction: true, IsApprover: true, DaysFromDeadline: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
-		Assigner: gone, Clerk: screentest.SampleUser.ID, Assignee: sampleDirector, State: task.Accepted, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}}, f.TaskBoard.AssignedByUser...)
+	f.TaskBoard.AssignedByUser = append(
+		[]tasks.TaskRow{{CanTakeOver: true, NeedsAction: true, IsApprover: true, DaysFromDeadline: 9, Task: task.Task{
+			ID:          "left",
+			Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp",
+			Due:         "2026-12-04",
+			Assigner:    gone,
+			Clerk:       screentest.SampleUser.ID,
+			Assignee:    sampleDirector,
+			State:       task.Accepted,
+			AssignedAt:  screentest.SampleMeetingTime.AddDate(0, 0, -9),
+			UpdatedAt:   screentest.SampleMeetingTime,
+		}}},
+		f.TaskBoard.AssignedByUser...,
+	)
 	f.History = f.History[3:]
 	return f
 }
 
 func screensForTaskOfRemovedAssigner() map[string]taskScreenCase {
 	return map[string]taskScreenCase{
-		"task-left":       {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), fakeWithTaskOfRemovedAssigner, setupThatOpensTask("left")},
-		"task-left-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTaskOfRemovedAssigner, setupThatOpensTask("left")},
+		"task-left": {
+			fyne.NewSize(800, 1280),
+			screentest.VietnameseOptions(1),
+			fakeWithTaskOfRemovedAssigner,
+			setupThatOpensTask("left"),
+		},
+		"task-left-phone": {
+			screentest.PhoneSize,
+			screentest.VietnameseOptions(1),
+			fakeWithTaskOfRemovedAssigner,
+			setupThatOpensTask("left"),
+		},
 	}
 }
 

@@ -55,7 +55,15 @@ func (v *taskPage) Model() any {
 		a.Tasks.MarkTaskSeen(v.id)
 	}
 	row.HasUnseenChange = false
-	v.data = taskModel{row, exists, a.Tasks.TaskHistory(v.id), v.relatedTasks(row), a.Tasks.TaskOrigin(v.id), a.Agenda.Meetings().Status, i18n.CurrentLanguage()}
+	v.data = taskModel{
+		row,
+		exists,
+		a.Tasks.TaskHistory(v.id),
+		v.relatedTasks(row),
+		a.Tasks.TaskOrigin(v.id),
+		a.Agenda.Meetings().Status,
+		i18n.CurrentLanguage(),
+	}
 	return v.data
 }
 
@@ -64,7 +72,11 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	if !v.data.Exists {
 		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 		gone := widget.EmptyState(icons.Lock, i18n.T("task.gone"), i18n.T("task.gone_help"), nil)
-		return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, gone), banners), nil)
+		return widget.NewTopMiddleBottomLayout(
+			top,
+			widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, gone), banners),
+			nil,
+		)
 	}
 	r := v.data.Row
 	var objects []fyne.CanvasObject
@@ -95,10 +107,20 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.subtaskSection()...)
 	if w := v.data.Related.Parent; w.ID != "" {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("task.whole"), Subtitle: taskTitle(w.Task), ShowChevron: true}, func() { v.OpenTask(w.ID) }))
+		objects = append(objects, widget.NewCard(widget.CardData{
+			Badge:       widget.Badge{Icon: icons.List},
+			Title:       i18n.T("task.whole"),
+			Subtitle:    taskTitle(w.Task),
+			ShowChevron: true,
+		}, func() { v.OpenTask(w.ID) }))
 	}
 	if o := v.data.Origin; o.Meeting != "" {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("task.origin"), Subtitle: o.Title, ShowChevron: true}, func() {
+		objects = append(objects, widget.NewCard(widget.CardData{
+			Badge:       widget.Badge{Icon: icons.FileText},
+			Title:       i18n.T("task.origin"),
+			Subtitle:    o.Title,
+			ShowChevron: true,
+		}, func() {
 			v.OpenTaskOrigin(o)
 		}))
 	}
@@ -133,7 +155,11 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 	var lines []fyne.CanvasObject
 	add := func(key, caption string) {
 		if caption != "" {
-			lines = append(lines, widget.Column(2, widget.NewText(i18n.T(key), widget.StyleSecondary), widget.NewText(caption, widget.StyleBody)))
+			lines = append(lines, widget.Column(
+				2,
+				widget.NewText(i18n.T(key), widget.StyleSecondary),
+				widget.NewText(caption, widget.StyleBody),
+			))
 		}
 	}
 	if r.Due != "" {
@@ -205,7 +231,10 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 	if p.OnBehalfOfName != "" {
 		who = i18n.T("task.for", p.AuthorName, p.OnBehalfOfName)
 	}
-	lines := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T(style.word), who), widget.StyleBody), widget.NewText(display.FormatDateTime(p.At), widget.StyleSecondary)}
+	lines := []fyne.CanvasObject{
+		widget.NewText(display.JoinWithDots(i18n.T(style.word), who), widget.StyleBody),
+		widget.NewText(display.FormatDateTime(p.At), widget.StyleSecondary),
+	}
 	about := p.To.Name
 	if p.Kind == (task.ExtensionRequested{}).Kind() || p.Kind == (task.DueSet{}).Kind() {
 		about = i18n.T("task.no_due")
@@ -236,7 +265,13 @@ func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 	if f.Pages > 0 {
 		size = i18n.N("task.pages", f.Pages)
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.Name, Subtitle: size, Compact: true, ShowChevron: true}, func() {
+	return widget.NewCard(widget.CardData{
+		Badge:       widget.Badge{Icon: icons.FileText},
+		Title:       f.Name,
+		Subtitle:    size,
+		Compact:     true,
+		ShowChevron: true,
+	}, func() {
 		v.OpenFile(f.Name, session.DocumentRef{Task: v.id, Hash: f.Hash})
 	})
 }
@@ -281,14 +316,23 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 		out = append(out, v.subtaskCard(r))
 	}
 	if v.data.Row.CanAssignSubtasks {
-		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.do.part"), widget.ButtonTinted, v.assignSubtask).WithIcon(icons.Plus)))
+		out = append(out, widget.NewWrappingRow(
+			theme.Gap,
+			widget.NewButton(i18n.T("task.do.part"), widget.ButtonTinted, v.assignSubtask).WithIcon(icons.Plus),
+		))
 	}
 	return out
 }
 
 // subtaskCard builds the card of a subtask, which always shows a status.
 func (a *Area) subtaskCard(r tasks.TaskRow) fyne.CanvasObject {
-	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(r.Assignee.Name, dueDateLabel(r)), Chips: taskChips(r), ShowChevron: true}
+	data := widget.CardData{
+		Badge:       taskIcon(r),
+		Title:       taskTitle(r.Task),
+		Subtitle:    display.JoinWithDots(r.Assignee.Name, dueDateLabel(r)),
+		Chips:       taskChips(r),
+		ShowChevron: true,
+	}
 	if len(data.Chips) == 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("task.going"), widget.ChipNeutral))
 	}

@@ -28,7 +28,11 @@ func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*A
 var (
 	sampleChair    = task.Party{Person: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}
 	sampleDirector = task.Party{Person: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính"}
-	currentUser    = task.Party{Person: screentest.SampleUser.ID, Name: screentest.SampleUser.Name, Position: screentest.SampleUser.Position}
+	currentUser    = task.Party{
+		Person:   screentest.SampleUser.ID,
+		Name:     screentest.SampleUser.Name,
+		Position: screentest.SampleUser.Position,
+	}
 )
 
 // fakeWithTasks returns a fake controller whose user is a deputy chair. The user has received tasks from the chair and
@@ -36,35 +40,116 @@ var (
 func fakeWithTasks() *screentest.Fake {
 	f := screentest.SignedInFake()
 	mine := func(id, what, due string, state task.State, days int, late bool) tasks.TaskRow {
-		return tasks.TaskRow{IsAssignee: true, Overdue: late, DaysFromDeadline: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: sampleChair, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
+		return tasks.TaskRow{
+			IsAssignee:       true,
+			Overdue:          late,
+			DaysFromDeadline: days,
+			Task: task.Task{
+				ID:          task.ID(id),
+				Description: what,
+				Due:         due,
+				Assigner:    sampleChair,
+				Assignee:    currentUser,
+				State:       state,
+				AssignedAt:  screentest.SampleMeetingTime.AddDate(0, 0, -20),
+				UpdatedAt:   screentest.SampleMeetingTime,
+			},
+		}
 	}
-	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
+	fresh := mine(
+		"new",
+		"Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh",
+		"2026-12-11",
+		task.Open,
+		14,
+		false,
+	)
 	fresh.NeedsAction = true
 	fresh.HasUnseenChange = true
 	given := func(id, what, due string, state task.State) tasks.TaskRow {
-		return tasks.TaskRow{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: sampleDirector, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}
+		return tasks.TaskRow{
+			IsApprover: true,
+			Task: task.Task{
+				ID:          task.ID(id),
+				Description: what,
+				Due:         due,
+				Assigner:    currentUser,
+				Assignee:    sampleDirector,
+				State:       state,
+				AssignedAt:  screentest.SampleMeetingTime.AddDate(0, 0, -9),
+				UpdatedAt:   screentest.SampleMeetingTime,
+			},
+		}
 	}
 	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
 	judge.NeedsAction = true
-	judge.Result = task.HistoryStep{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
+	judge.Result = task.HistoryStep{
+		Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}},
+		ID:    "h1",
+		Kind:  task.TaskSubmitted{}.Kind(),
+		By:    "ha",
+		At:    screentest.SampleMeetingTime,
+		Text:  "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC.",
+	}
 	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
 	asks.NeedsAction = true
 	asks.DaysFromDeadline = 4
-	asks.Extension = task.RequestToAssigner{ID: "w1", By: "ha", At: screentest.SampleMeetingTime, Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."}
+	asks.Extension = task.RequestToAssigner{
+		ID:   "w1",
+		By:   "ha",
+		At:   screentest.SampleMeetingTime,
+		Due:  "2026-12-04",
+		Text: "Còn 12 xã chưa gửi số liệu.",
+	}
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.DaysFromDeadline = 19
-	f.TaskBoard = tasks.Board{Loaded: true,
+	f.TaskBoard = tasks.Board{
+		Loaded: true,
 		AssignedToUser: []tasks.TaskRow{fresh,
 			mine("late", "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông", "2026-11-18", task.Accepted, 3, true),
 			mine("soon", "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-25", task.Accepted, 2, false),
 			mine("going", "Chỉ đạo xây dựng kế hoạch chuyển đổi số giai đoạn 2027 - 2030", "2026-12-31", task.Accepted, 28, false),
 			mine("done", "Dự lễ khởi công trường trung học phổ thông Tân Mai", "2026-11-10", task.Confirmed, 0, false)},
-		AssignedByUser: []tasks.TaskRow{judge, asks, theirs}}
+		AssignedByUser: []tasks.TaskRow{judge, asks, theirs},
+	}
 	f.History = []tasks.HistoryEntry{
-		{HistoryStep: task.HistoryStep{Kind: task.Reported{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, AuthorName: screentest.SampleUser.Name},
-		{HistoryStep: task.HistoryStep{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, AuthorName: sampleDirector.Name},
-		{HistoryStep: task.HistoryStep{Kind: task.TaskAccepted{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime.AddDate(0, 0, -2)}, AuthorName: screentest.SampleUser.Name},
-		{HistoryStep: task.HistoryStep{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.SampleMeetingTime.AddDate(0, 0, -3), To: currentUser}, AuthorName: "Đỗ Thị Lan", OnBehalfOfName: sampleChair.Name}}
+		{
+			HistoryStep: task.HistoryStep{
+				Kind: task.Reported{}.Kind(),
+				By:   screentest.SampleUser.ID,
+				At:   screentest.SampleMeetingTime,
+				Text: "Đã họp với các sở, đang tổng hợp ý kiến.",
+			},
+			AuthorName: screentest.SampleUser.Name,
+		},
+		{
+			HistoryStep: task.HistoryStep{
+				Kind: task.TaskSubmitted{}.Kind(),
+				By:   "ha",
+				At:   screentest.SampleMeetingTime.Add(-time.Hour),
+				Text: "Đã tiếp thu đủ ý kiến của các thành viên.",
+			},
+			AuthorName: sampleDirector.Name,
+		},
+		{
+			HistoryStep: task.HistoryStep{
+				Kind: task.TaskAccepted{}.Kind(),
+				By:   screentest.SampleUser.ID,
+				At:   screentest.SampleMeetingTime.AddDate(0, 0, -2),
+			},
+			AuthorName: screentest.SampleUser.Name,
+		},
+		{
+			HistoryStep: task.HistoryStep{
+				Kind: task.Assigned{}.Kind(),
+				By:   "lan",
+				For:  "khoi",
+				At:   screentest.SampleMeetingTime.AddDate(0, 0, -3),
+				To:   currentUser,
+			},
+			AuthorName:     "Đỗ Thị Lan",
+			OnBehalfOfName: sampleChair.Name,
+		}}
 	f.Origin = tasks.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
 	return f
 }
@@ -97,7 +182,11 @@ type taskScreenCase struct {
 
 // taskScreenCases returns the cases that have a golden image.
 func taskScreenCases() map[string]taskScreenCase {
-	dark := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
+	dark := shell.Options{
+		Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1},
+		PickFiles:   screentest.StubPickFiles,
+		Consoles:    screentest.StubConsoles,
+	}
 	upright := fyne.NewSize(800, 1280)
 	nobody := func() *screentest.Fake {
 		f := screentest.SignedInFake()
@@ -141,14 +230,29 @@ func taskScreenCases() map[string]taskScreenCase {
 		"task-conclusion": {upright, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 			f.MayAssign = true
-			f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
+			f.SuggestedDrafts = []tasks.TaskDraft{
+				{
+					Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.",
+					Assignee:    "ha",
+					DueDate:     "2026-12-10",
+					Assigner:    "khoi",
+				},
+			}
 			return f
 		}, func(s *screentest.Harness) { screentest.ScreensOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
-		"task-write-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensActionForm("late", changeDueDateAction)},
+		"task-write-phone": {
+			screentest.PhoneSize,
+			screentest.VietnameseOptions(1),
+			fakeWithTasks,
+			setupThatOpensActionForm("late", changeDueDateAction),
+		},
 		"task-files": {screentest.PhoneSize, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := fakeWithTasks()
-			f.Attachments = tasks.Attachments{SendPending: true, Files: []desk.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: desk.UploadDone},
-				{ID: "b", Name: "Ảnh hiện trường.jpg", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending}}}
+			f.Attachments = tasks.Attachments{
+				SendPending: true,
+				Files: []desk.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: desk.UploadDone},
+					{ID: "b", Name: "Ảnh hiện trường.jpg", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending}},
+			}
 			return f
 		}, setupThatOpensActionForm("late", reportProgressAction)},
 		"tasks-given": {upright, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
@@ -170,7 +274,10 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	s.Tap(i18n.T("task.give"))
 	s.TypeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
 	s.Tap(i18n.T("task.give_now"))
-	if len(f.AssignedDrafts) != 1 || f.AssignedDrafts[0].Assignee != "ha" || f.AssignedDrafts[0].DueDate != "2026-12-15" || f.AssignedDrafts[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
+	if len(f.AssignedDrafts) != 1 ||
+		f.AssignedDrafts[0].Assignee != "ha" ||
+		f.AssignedDrafts[0].DueDate != "2026-12-15" ||
+		f.AssignedDrafts[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
 		t.Fatalf("%+v", f.AssignedDrafts)
 	}
 	if len(s.Views()) != 2 || len(f.TextsByName) != 0 {
@@ -202,7 +309,9 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 func TestAssignTaskFromConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 	f.MayAssign = true
-	f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
+	f.SuggestedDrafts = []tasks.TaskDraft{
+		{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"},
+	}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	screentest.ScreensOf[*minutesscreen.Area](s).OpenConclusion("m", "i2")
 	s.Tap(f.SuggestedDrafts[0].Description)
@@ -238,7 +347,10 @@ func TestTaskLifecycle(t *testing.T) {
 	s.ExpectCommands() // a question needs text
 	typeComment(s, "Có gồm trụ sở cấp xã không?")
 	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands(task.Ask{Ref: task.Ref{Task: "new"}, Message: task.Message{Step: devicetest.NewID, Text: "Có gồm trụ sở cấp xã không?"}})
+	s.ExpectCommands(task.Ask{
+		Ref:     task.Ref{Task: "new"},
+		Message: task.Message{Step: devicetest.NewID, Text: "Có gồm trụ sở cấp xã không?"},
+	})
 	s.Pop()
 	areaUnderTest(s).OpenTask("late")
 	s.Tap(i18n.T("common.more_actions"))
@@ -297,7 +409,10 @@ func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 	f.Attachments.Files[0].Stage = desk.UploadDone
 	f.SendAfterUploads(make([]task.File, 1))
 	s.RunQueuedWork()
-	s.ExpectCommands(task.Report{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: devicetest.NewID, Text: "Đã làm việc mới", Files: make([]task.File, 1)}})
+	s.ExpectCommands(task.Report{
+		Ref:     task.Ref{Task: "late"},
+		Message: task.Message{Step: devicetest.NewID, Text: "Đã làm việc mới", Files: make([]task.File, 1)},
+	})
 	if _, on := s.TopView().(*taskPage); !on || len(f.TextsByName) != 0 {
 		t.Error("the form or its draft remains after sending")
 	}

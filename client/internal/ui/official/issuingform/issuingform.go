@@ -69,8 +69,12 @@ func (c choice[T]) value() (v T) {
 // the form with Objects, and reads Value in its Save.
 func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing) *Editor {
 	e := &Editor{form: f, room: room, recipientList: pane.NewComponent(), needsSymbol: kind.IsNumbered()}
-	issuers := slices.DeleteFunc(room.Org.Descendants(""), func(id org.UnitID) bool { return !room.Org.Units[id].IsIssuer() && id != value.Issuer })
-	e.issuer = newChoice("issuer.issuer", issuers, value.Issuer, func(id org.UnitID) input.MenuOption { return e.option(org.Recipient{Unit: id}) })
+	issuers := slices.DeleteFunc(room.Org.Descendants(""), func(id org.UnitID) bool {
+		return !room.Org.Units[id].IsIssuer() && id != value.Issuer
+	})
+	e.issuer = newChoice("issuer.issuer", issuers, value.Issuer, func(id org.UnitID) input.MenuOption {
+		return e.option(org.Recipient{Unit: id})
+	})
 	e.symbol = f.AddInput(i18n.T("issuer.symbol"), i18n.T("issuer.symbol_hint"), value.Symbol, false, org.MaxSymbol)
 	e.signer = newChoice("issuer.signer", append([]org.PersonID{""}, e.people()...), value.Signer, func(id org.PersonID) input.MenuOption {
 		if id == "" {
@@ -97,7 +101,9 @@ func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing)
 
 // FixIssuer makes a unit the only issuer on offer. Call it before Objects.
 func (e *Editor) FixIssuer(id org.UnitID) {
-	e.issuer = newChoice("issuer.issuer", []org.UnitID{id}, id, func(id org.UnitID) input.MenuOption { return e.option(org.Recipient{Unit: id}) })
+	e.issuer = newChoice("issuer.issuer", []org.UnitID{id}, id, func(id org.UnitID) input.MenuOption {
+		return e.option(org.Recipient{Unit: id})
+	})
 }
 
 func (e *Editor) people() (out []org.PersonID) {
@@ -167,14 +173,22 @@ func (e *Editor) addCapacityFields(capacity []org.CapacityLine) {
 			line.Authority = authorities[0]
 		}
 		e.lines = append(e.lines, capacityFields{
-			newChoice("issuer.authority", authorities, line.Authority, func(a org.Authority) input.MenuOption { return input.MenuOption{Label: i18n.T(authorityKeys[a])} }),
+			newChoice("issuer.authority", authorities, line.Authority, func(a org.Authority) input.MenuOption {
+				return input.MenuOption{Label: i18n.T(authorityKeys[a])}
+			}),
 			e.form.AddInput(i18n.T(titleKey), "", line.Title, false, org.MaxText),
 		})
 	}
 }
 
-var authorityKeys = map[org.Authority]string{org.OwnOffice: "issuer.own_office", org.Acting: "issuer.acting", org.OnBehalfOf: "issuer.on_behalf_of",
-	org.AsDeputy: "issuer.as_deputy", org.ByOrder: "issuer.by_order", org.ByAuthorization: "issuer.by_authorization"}
+var authorityKeys = map[org.Authority]string{
+	org.OwnOffice:       "issuer.own_office",
+	org.Acting:          "issuer.acting",
+	org.OnBehalfOf:      "issuer.on_behalf_of",
+	org.AsDeputy:        "issuer.as_deputy",
+	org.ByOrder:         "issuer.by_order",
+	org.ByAuthorization: "issuer.by_authorization",
+}
 
 func (e *Editor) addRecipient(r org.Recipient) {
 	note := e.form.AddInput(recipientName(e.room, r), i18n.T("issuer.note_hint"), r.Note, false, org.MaxText)
@@ -246,7 +260,12 @@ func (e *Editor) Objects() []fyne.CanvasObject {
 
 // ObjectsWithoutRecipients is like Objects for a document whose recipients are fixed.
 func (e *Editor) ObjectsWithoutRecipients() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{e.issuer.field, e.symbol.Field, e.signer.field, widget.NewText(i18n.T("issuer.capacity_help"), widget.StyleSecondary)}
+	out := []fyne.CanvasObject{
+		e.issuer.field,
+		e.symbol.Field,
+		e.signer.field,
+		widget.NewText(i18n.T("issuer.capacity_help"), widget.StyleSecondary),
+	}
 	for _, line := range e.lines {
 		out = append(out, pane.EqualColumnsOrStack(theme.Gap, 220, line.authority.field, line.title.Field))
 	}
@@ -287,7 +306,12 @@ func Summary(room roster.State, value org.Issuing) string {
 	if len(recipients) > 0 {
 		recipients[0] = i18n.T("issuer.recipients") + ": " + recipients[0]
 	}
-	return i18n.Join("\n", i18n.JoinWithDots(room.Org.Units[value.Issuer].Name, value.Symbol), i18n.JoinWithDots(signature...), i18n.Join("; ", recipients...))
+	return i18n.Join(
+		"\n",
+		i18n.JoinWithDots(room.Org.Units[value.Issuer].Name, value.Symbol),
+		i18n.JoinWithDots(signature...),
+		i18n.Join("; ", recipients...),
+	)
 }
 
 func recipientName(room roster.State, r org.Recipient) string {

@@ -62,7 +62,15 @@ func (a *Area) autosaverFor(key documentKey) *autosaver {
 		return s
 	}
 	draft := a.Shell.Drafts.LoadDraft(key.draftName())
-	s := &autosaver{area: a, key: key, owner: a.currentUser(), edits: minutes.RestoreTextEdits(draft), draft: draft, stale: true, cancelTimer: func() {}}
+	s := &autosaver{
+		area:        a,
+		key:         key,
+		owner:       a.currentUser(),
+		edits:       minutes.RestoreTextEdits(draft),
+		draft:       draft,
+		stale:       true,
+		cancelTimer: func() {},
+	}
 	if a.autosavers == nil {
 		a.autosavers = map[documentKey]*autosaver{}
 	}
@@ -137,7 +145,11 @@ func (s *autosaver) sync() {
 	k := s.key
 	if s.stale {
 		s.busy, s.stale = true, false
-		pane.Fetch(s.area.Shell.Host, protocol.GetOfficialText.At(k.meetingID, string(k.ref.Type)).ForDocument(k.ref), s.onResponse(s.handleText))
+		pane.Fetch(
+			s.area.Shell.Host,
+			protocol.GetOfficialText.At(k.meetingID, string(k.ref.Type)).ForDocument(k.ref),
+			s.onResponse(s.handleText),
+		)
 		return
 	}
 	if c, ok := s.edits.NextChange(); ok {

@@ -92,8 +92,13 @@ type attendanceForm struct {
 }
 
 func newAttendanceForm(page *correctionsPage, sitting minutes.Sitting, a minutes.Attendee) *attendanceForm {
-	f := &attendanceForm{correctionForm: newCorrectionForm(page), sitting: sitting, attendee: a, scroll: pane.NewScroll(),
-		excuse: input.NewTextField(i18n.T("correct.excuse"), "")}
+	f := &attendanceForm{
+		correctionForm: newCorrectionForm(page),
+		sitting:        sitting,
+		attendee:       a,
+		scroll:         pane.NewScroll(),
+		excuse:         input.NewTextField(i18n.T("correct.excuse"), ""),
+	}
 	f.excuse.SetText(a.Excuse)
 	f.excuse.SetHelp(i18n.T("correct.excuse_help"))
 	for i, option := range presenceOptions {
@@ -130,7 +135,14 @@ func (f *attendanceForm) Draw() fyne.CanvasObject {
 	}
 	x := f.sitting
 	objects := []fyne.CanvasObject{
-		widget.NewText(display.JoinWithDots(i18n.T("correct.sitting", x.Number), form.FormatDate(x.Started), form.FormatTimeOfDay(x.Started)+" – "+form.FormatTimeOfDay(x.Ended)), widget.StyleStrong),
+		widget.NewText(
+			display.JoinWithDots(
+				i18n.T("correct.sitting", x.Number),
+				form.FormatDate(x.Started),
+				form.FormatTimeOfDay(x.Started)+" – "+form.FormatTimeOfDay(x.Ended),
+			),
+			widget.StyleStrong,
+		),
 		input.NewChoice(labels, f.selected, func(i int) {
 			f.selected = i
 			f.errorText = ""
@@ -156,7 +168,12 @@ func (f *attendanceForm) Draw() fyne.CanvasObject {
 }
 
 func (f *attendanceForm) submit(reason string) error {
-	c := meeting.CorrectAttendance{Sitting: f.sitting.Number, Person: f.attendee.ID, As: presenceOptions[f.selected].as, Reason: reason}
+	c := meeting.CorrectAttendance{
+		Sitting: f.sitting.Number,
+		Person:  f.attendee.ID,
+		As:      presenceOptions[f.selected].as,
+		Reason:  reason,
+	}
 	if c.As == attendance.Absent {
 		c.Excuse = f.excuse.Text()
 	}
@@ -209,7 +226,12 @@ type speakerForm struct {
 }
 
 func newSpeakerForm(page *correctionsPage, note minutes.SpokenNote) *speakerForm {
-	return &speakerForm{correctionForm: newCorrectionForm(page), note: note, speaker: note.SpeakerID, scroll: pane.NewScroll()}
+	return &speakerForm{
+		correctionForm: newCorrectionForm(page),
+		note:           note,
+		speaker:        note.SpeakerID,
+		scroll:         pane.NewScroll(),
+	}
 }
 
 func (f *speakerForm) Title() string { return i18n.T("correct.speakers") }
@@ -219,7 +241,9 @@ func (f *speakerForm) Model() any { return pane.CurrentDisplaySettings() }
 func (f *speakerForm) Draw() fyne.CanvasObject {
 	people := append([]device.PersonRow{{Name: i18n.T("correct.nobody")}}, f.Corrections.PossibleSpeakers(f.meetingID, f.note.Item)...)
 	selected := slices.IndexFunc(people, func(p device.PersonRow) bool { return p.ID == f.speaker })
-	speaker := input.NewDropDown(i18n.T("correct.speakers"), display.PersonOptions(people), selected, func(i int) { f.speaker = people[i].ID })
+	speaker := input.NewDropDown(i18n.T("correct.speakers"), display.PersonOptions(people), selected, func(i int) {
+		f.speaker = people[i].ID
+	})
 	note := widget.Column(4, pane.Paragraphs(f.note.Text, widget.StyleBody), widget.NewText(noteCaption(f.note), widget.StyleSecondary))
 	return widget.NewTopMiddleBottomLayout(f.Shell.Header(widget.PageHeader{Title: f.Title()}),
 		pane.FillScrollWithColumn(f.scroll, pane.ListWidth, widget.NewPanel(note), speaker, f.reason), f.footer(f.submit))
@@ -229,5 +253,10 @@ func (f *speakerForm) submit(reason string) error {
 	if err := checkLength(reason, secretariat.MaxCorrectionReason); err != nil {
 		return err
 	}
-	return f.Commands.Submit(f.meetingID, meeting.CorrectSpeaker{Item: f.note.Item, Note: f.note.ID, Speaker: f.speaker, Reason: reason})
+	return f.Commands.Submit(f.meetingID, meeting.CorrectSpeaker{
+		Item:    f.note.Item,
+		Note:    f.note.ID,
+		Speaker: f.speaker,
+		Reason:  reason,
+	})
 }

@@ -35,7 +35,14 @@ type correctionsPage struct {
 
 // openCorrections shows the facts that a secretary can correct. onClose is called when the user leaves the page.
 func (a *Area) openCorrections(meetingID string, onClose func()) {
-	v := &correctionsPage{Area: a, meetingID: meetingID, onClose: onClose, sitting: 1, table: table.New(table.Column{}), scroll: pane.NewScroll()}
+	v := &correctionsPage{
+		Area:      a,
+		meetingID: meetingID,
+		onClose:   onClose,
+		sitting:   1,
+		table:     table.New(table.Column{}),
+		scroll:    pane.NewScroll(),
+	}
 	v.table.SetParentScroll(v.scroll)
 	v.table.OnActivated = v.openForm
 	a.Shell.Push(v)
@@ -61,7 +68,11 @@ func (v *correctionsPage) Draw() fyne.CanvasObject {
 		list = widget.NewText(i18n.T("correct.no_notes"), widget.StyleBody)
 	}
 	body := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildHeader(), list)
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), v.Shell.WithStatus(body, v.view.Status), nil)
+	return widget.NewTopMiddleBottomLayout(
+		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		v.Shell.WithStatus(body, v.view.Status),
+		nil,
+	)
 }
 
 func (v *correctionsPage) showAttendees() {
@@ -78,7 +89,10 @@ func (v *correctionsPage) showAttendees() {
 func (v *correctionsPage) showSpeakers() {
 	rows := make([]table.Row, len(v.view.Notes))
 	for i, n := range v.view.Notes {
-		rows[i] = table.Row{ID: noteRowID(n), Cells: []table.Cell{{Text: n.Text}, {Text: i18n.Join("\n", noteCaption(n), correctionText(n.Correction))}}}
+		rows[i] = table.Row{
+			ID:    noteRowID(n),
+			Cells: []table.Cell{{Text: n.Text}, {Text: i18n.Join("\n", noteCaption(n), correctionText(n.Correction))}},
+		}
 	}
 	v.table.SetColumns(table.Column{Title: i18n.T("correct.note"), Width: 200, Stretch: 1},
 		table.Column{Title: i18n.T("correct.speakers"), Width: 240, Stretch: 1, Wraps: true})

@@ -21,14 +21,36 @@ func fakeWithFactsToCorrect() *screentest.Fake {
 		return time.Date(2026, 11, day, hour, minute, 30, 0, time.Local)
 	}
 	f.CorrectionsView = minutes.CorrectionsView{
-		Status:   f.MeetingView.Status,
-		Sittings: []minutes.Sitting{{Number: 1, Started: at(24, 22, 0), Ended: at(25, 0, 30)}, {Number: 2, Started: at(26, 8, 0), Ended: at(26, 11, 0)}},
-		Attendees: []minutes.Attendee{
-			{PersonRow: device.PersonRow{ID: "ngan", Name: "Lưu Thị Hoài Ngân", Position: "Phó Chủ tịch"}, Stay: attendance.Stay{As: attendance.Present, Spans: []attendance.Span{{From: at(24, 22, 17)}}}},
-			{PersonRow: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, Stay: attendance.Stay{As: attendance.Absent}, Excuse: "Đi công tác",
-				Correction: minutes.Correction{ByName: "Trần Thu Vân", Reason: "Điểm danh nhầm", At: at(27, 8, 0)}},
+		Status: f.MeetingView.Status,
+		Sittings: []minutes.Sitting{
+			{Number: 1, Started: at(24, 22, 0), Ended: at(25, 0, 30)},
+			{Number: 2, Started: at(26, 8, 0), Ended: at(26, 11, 0)},
 		},
-		Notes: []minutes.SpokenNote{{NoteRow: minutes.NoteRow{ID: "n1", Item: "i1", ItemNumber: "1", At: at(24, 22, 40), Speaker: "Lưu Thị Hoài Ngân", Text: "Đề nghị bổ sung số liệu"}, SpeakerID: "ngan"}},
+		Attendees: []minutes.Attendee{
+			{
+				PersonRow: device.PersonRow{ID: "ngan", Name: "Lưu Thị Hoài Ngân", Position: "Phó Chủ tịch"},
+				Stay:      attendance.Stay{As: attendance.Present, Spans: []attendance.Span{{From: at(24, 22, 17)}}},
+			},
+			{
+				PersonRow:  device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"},
+				Stay:       attendance.Stay{As: attendance.Absent},
+				Excuse:     "Đi công tác",
+				Correction: minutes.Correction{ByName: "Trần Thu Vân", Reason: "Điểm danh nhầm", At: at(27, 8, 0)},
+			},
+		},
+		Notes: []minutes.SpokenNote{
+			{
+				NoteRow: minutes.NoteRow{
+					ID:         "n1",
+					Item:       "i1",
+					ItemNumber: "1",
+					At:         at(24, 22, 40),
+					Speaker:    "Lưu Thị Hoài Ngân",
+					Text:       "Đề nghị bổ sung số liệu",
+				},
+				SpeakerID: "ngan",
+			},
+		},
 	}
 	return f
 }

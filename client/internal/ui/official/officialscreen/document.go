@@ -49,7 +49,14 @@ type documentState struct {
 
 func (a *Area) newDocument(key documentKey, isShown func() bool) *document {
 	a.Official.Reload()
-	return &document{Area: a, meetingID: key.meetingID, ref: key.ref, isShown: isShown, onRemoved: func() {}, scroll: pane.NewScroll()}
+	return &document{
+		Area:      a,
+		meetingID: key.meetingID,
+		ref:       key.ref,
+		isShown:   isShown,
+		onRemoved: func() {},
+		scroll:    pane.NewScroll(),
+	}
 }
 
 // load updates the document from the services, and returns everything that its screen depends on.
@@ -221,7 +228,10 @@ func titled(headingKey string, objects []fyne.CanvasObject) []fyne.CanvasObject 
 	return append([]fyne.CanvasObject{widget.WithPadding(0, 4, widget.NewText(i18n.T(headingKey), widget.StyleCardTitle))}, objects...)
 }
 
-var remarkKeyByPurpose = map[official.RemarkPurpose]string{official.ReturnReason: "issuing.return_reason", official.CorrectionReason: "issuing.correction_reason"}
+var remarkKeyByPurpose = map[official.RemarkPurpose]string{
+	official.ReturnReason:     "issuing.return_reason",
+	official.CorrectionReason: "issuing.correction_reason",
+}
 
 func (v *document) buildRemarks() (out []fyne.CanvasObject) {
 	if v.view.StatusErrorCode != "" && v.view.State != "" && v.view.InSync {
@@ -244,7 +254,10 @@ func (v *document) buildRemarks() (out []fyne.CanvasObject) {
 		if key, isReason := remarkKeyByPurpose[r.Purpose]; isReason {
 			objects = append(objects, widget.NewText(i18n.T(key), widget.StyleStrong))
 		}
-		out = append(out, widget.NewPanel(widget.Column(6, append(objects, pane.Paragraphs(r.Text, widget.StyleBody), widget.NewText(milestoneText(r.Milestone), widget.StyleSecondary))...)))
+		out = append(out, widget.NewPanel(widget.Column(6, append(objects,
+			pane.Paragraphs(r.Text, widget.StyleBody),
+			widget.NewText(milestoneText(r.Milestone), widget.StyleSecondary),
+		)...)))
 	}
 	return titled("issuing.remarks", out)
 }
@@ -281,7 +294,13 @@ func (v *document) buildProgress() (out []fyne.CanvasObject) {
 func (v *document) buildOtherVersions() (out []fyne.CanvasObject) {
 	for _, row := range v.view.OtherVersions {
 		title := i18n.T("issuing.version", row.Version)
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: numberText(row), Chips: []*widget.Chip{stateChip(row)}, ShowChevron: true}
+		data := widget.CardData{
+			Badge:       widget.Badge{Icon: icons.FileText},
+			Title:       title,
+			Subtitle:    numberText(row),
+			Chips:       []*widget.Chip{stateChip(row)},
+			ShowChevron: true,
+		}
 		out = append(out, widget.NewCard(data, func() {
 			label, _ := display.OfficialState(row)
 			v.OpenReader(display.ReaderOptions{File: fileOf(row.Target, display.JoinWithDots(label, display.OfficialName(row)))})

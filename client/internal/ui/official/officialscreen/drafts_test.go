@@ -27,10 +27,15 @@ func fakeClosedMeeting() *screentest.Fake {
 	f.MeetingsView.CanCreate = true
 	item := f.MeetingView.Items[1]
 	f.Official.User = secretaryID
-	f.Official.State = meeting.State{Phase: meeting.Closed, Agenda: []meeting.ItemID{item.ID},
-		People:   map[meeting.PersonID]meeting.Participant{secretaryID: {Roles: []meeting.Role{meeting.Secretary}}},
-		Items:    map[meeting.ItemID]meeting.AgendaItem{item.ID: {ID: item.ID, Number: item.Number, Restricted: true, Audience: []meeting.PersonID{secretaryID}}},
-		Contents: map[meeting.ItemID]meeting.Content{item.ID: {Details: meeting.ItemDetails{Title: item.Title}}}}
+	f.Official.State = meeting.State{
+		Phase:  meeting.Closed,
+		Agenda: []meeting.ItemID{item.ID},
+		People: map[meeting.PersonID]meeting.Participant{secretaryID: {Roles: []meeting.Role{meeting.Secretary}}},
+		Items: map[meeting.ItemID]meeting.AgendaItem{
+			item.ID: {ID: item.ID, Number: item.Number, Restricted: true, Audience: []meeting.PersonID{secretaryID}},
+		},
+		Contents: map[meeting.ItemID]meeting.Content{item.ID: {Details: meeting.ItemDetails{Title: item.Title}}},
+	}
 	return f
 }
 
@@ -68,7 +73,9 @@ func choose(s *screentest.Harness, key string) {
 }
 
 func offersNext(s *screentest.Harness, label string) bool {
-	return slices.ContainsFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool { return b.Label() == i18n.T("desk.next_step", label) })
+	return slices.ContainsFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool {
+		return b.Label() == i18n.T("desk.next_step", label)
+	})
 }
 
 // pressNext presses the page's filled button, which must have this label.

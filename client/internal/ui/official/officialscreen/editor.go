@@ -77,7 +77,10 @@ func (v *editor) build() fyne.CanvasObject {
 	switch {
 	case !v.saver.loaded && v.saver.err != nil:
 		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, v.saver.reload).WithIcon(icons.RefreshCw)
-		return pane.ScrollColumn(widget.EmptyState(icons.CloudOff, i18n.T("official.text_failed"), i18n.ErrorMessage(v.saver.err), retry), v.notices)
+		return pane.ScrollColumn(
+			widget.EmptyState(icons.CloudOff, i18n.T("official.text_failed"), i18n.ErrorMessage(v.saver.err), retry),
+			v.notices,
+		)
 	case !v.saver.loaded:
 		return pane.ScrollColumn(widget.NewText(i18n.T("common.loading"), widget.StyleSecondary), v.notices)
 	}
@@ -139,7 +142,12 @@ func (v *editor) updateRows() {
 	}
 	rows := v.textRows()
 	if v.isCramped {
-		rows = slices.Insert(rows, 0, row{key: "footer", model: v.footer, live: true, build: func() fyne.CanvasObject { return v.footer }})
+		rows = slices.Insert(rows, 0, row{
+			key:   "footer",
+			model: v.footer,
+			live:  true,
+			build: func() fyne.CanvasObject { return v.footer },
+		})
 	}
 	v.text.setRows(rows, v.open.passageID())
 }
@@ -148,7 +156,8 @@ func (v *editor) statusText() string {
 	unsaved := v.saver.edits.HasUnsaved()
 	v.hasSaved = v.hasSaved || unsaved
 	switch {
-	case unsaved && (v.saver.err != nil || slices.ContainsFunc(v.passages, func(p minutes.Passage) bool { return p.Conflict || p.ErrorCode != "" })):
+	case unsaved &&
+		(v.saver.err != nil || slices.ContainsFunc(v.passages, func(p minutes.Passage) bool { return p.Conflict || p.ErrorCode != "" })):
 		return i18n.T("editor.kept")
 	case unsaved:
 		return i18n.T("editor.saving")

@@ -26,19 +26,55 @@ import (
 func fakeWithMinutesText() *screentest.Fake {
 	f := fakeClosedMeeting()
 	all := []protocol.Passage{
-		{ID: "issuer", Style: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"}, {ID: "number", Style: "number", Text: "……/BB-UBND"}, {ID: "place_and_date", Style: "place_and_date", Text: "Hải Lam, ngày 24 tháng 11 năm 2026"},
-		{ID: "kind", Style: "title", Text: "BIÊN BẢN"}, {ID: "about", Style: "title", Text: "Phiên họp thường kỳ tháng 11 năm 2026"},
-		{ID: "place", Style: "text", Text: "Địa điểm: Phòng khánh tiết.", By: "Trần Thu Vân", At: screentest.SampleMeetingTime, GeneratedText: "Địa điểm: Phòng họp số 2, trụ sở Ủy ban nhân dân thành phố.", SourceChanged: true, CanAppend: true},
-		{ID: "chair", Style: "text", Text: "Chủ tọa: Nguyễn Văn Minh, Chủ tịch.", CanAppend: true}, {ID: "h", Style: "heading", Text: "III. NỘI DUNG", CanAppend: true}, {ID: "i", Style: "subheading", Text: "Nội dung 1. Báo cáo tình hình kinh tế - xã hội", CanAppend: true},
-		{ID: "said", Style: "text", Text: "- Lưu Thị Hoài Ngân, Phó Chủ tịch (08 giờ 42 đến 08 giờ 47): Đề nghị bổ sung số liệu thu tiền sử dụng đất.", CanAppend: true},
-		{ID: "dropped", Style: "text", By: "Trần Thu Vân", At: screentest.SampleMeetingTime, GeneratedText: "- Đỗ Khắc Tường, Chủ tịch (08 giờ 50) phát biểu.", CanAppend: true},
-		{ID: "blank", Style: "blank", CanAppend: true}, {ID: "left", Style: "signature", Text: "THƯ KÝ"}, {ID: "left name", Style: "signature", Text: "Trần Thu Vân"},
-		{ID: "right", Style: "signature", Text: "CHỦ TỌA"}, {ID: "right name", Style: "signature", Text: "Nguyễn Văn Minh"}, {ID: "recipients", Style: "recipients", Text: "Như thành phần tham dự\nLưu: VT"},
+		{ID: "issuer", Style: "issuer", Text: "ỦY BAN NHÂN DÂN\nTHÀNH PHỐ HẢI LAM"},
+		{ID: "number", Style: "number", Text: "……/BB-UBND"},
+		{ID: "place_and_date", Style: "place_and_date", Text: "Hải Lam, ngày 24 tháng 11 năm 2026"},
+		{ID: "kind", Style: "title", Text: "BIÊN BẢN"},
+		{ID: "about", Style: "title", Text: "Phiên họp thường kỳ tháng 11 năm 2026"},
+		{
+			ID:            "place",
+			Style:         "text",
+			Text:          "Địa điểm: Phòng khánh tiết.",
+			By:            "Trần Thu Vân",
+			At:            screentest.SampleMeetingTime,
+			GeneratedText: "Địa điểm: Phòng họp số 2, trụ sở Ủy ban nhân dân thành phố.",
+			SourceChanged: true,
+			CanAppend:     true,
+		},
+		{ID: "chair", Style: "text", Text: "Chủ tọa: Nguyễn Văn Minh, Chủ tịch.", CanAppend: true},
+		{ID: "h", Style: "heading", Text: "III. NỘI DUNG", CanAppend: true},
+		{ID: "i", Style: "subheading", Text: "Nội dung 1. Báo cáo tình hình kinh tế - xã hội", CanAppend: true},
+		{
+			ID:        "said",
+			Style:     "text",
+			Text:      "- Lưu Thị Hoài Ngân, Phó Chủ tịch (08 giờ 42 đến 08 giờ 47): Đề nghị bổ sung số liệu thu tiền sử dụng đất.",
+			CanAppend: true,
+		},
+		{
+			ID:            "dropped",
+			Style:         "text",
+			By:            "Trần Thu Vân",
+			At:            screentest.SampleMeetingTime,
+			GeneratedText: "- Đỗ Khắc Tường, Chủ tịch (08 giờ 50) phát biểu.",
+			CanAppend:     true,
+		},
+		{ID: "blank", Style: "blank", CanAppend: true},
+		{ID: "left", Style: "signature", Text: "THƯ KÝ"},
+		{ID: "left name", Style: "signature", Text: "Trần Thu Vân"},
+		{ID: "right", Style: "signature", Text: "CHỦ TỌA"},
+		{ID: "right name", Style: "signature", Text: "Nguyễn Văn Minh"},
+		{ID: "recipients", Style: "recipients", Text: "Như thành phần tham dự\nLưu: VT"},
 	}
 	for i := range all {
 		all[i].ETag = "m-" + all[i].ID
 	}
-	f.OfficialText = protocol.OfficialText{Passages: all, PassagesWithDeletedSource: []protocol.Passage{{ID: "lost", Style: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: screentest.SampleMeetingTime}}, MayEdit: true}
+	f.OfficialText = protocol.OfficialText{
+		Passages: all,
+		PassagesWithDeletedSource: []protocol.Passage{
+			{ID: "lost", Style: "blank", Text: "Thống nhất chủ trương.", By: "Trần Thu Vân", At: screentest.SampleMeetingTime},
+		},
+		MayEdit: true,
+	}
 	return f
 }
 
@@ -312,8 +348,12 @@ func fakeWithLongMinutes() *screentest.Fake {
 	f := fakeWithMinutesText()
 	f.OfficialText.Passages[5].SourceChanged = false
 	for i := range 500 {
-		f.OfficialText.Passages = slices.Insert(f.OfficialText.Passages, 12+i, protocol.Passage{ID: fmt.Sprint(i), Style: "text", CanAppend: true,
-			Text: fmt.Sprint("Đoạn ", i, ": ", strings.Repeat("Đề nghị làm rõ nguồn vốn của dự án. ", 1+i%6))})
+		f.OfficialText.Passages = slices.Insert(f.OfficialText.Passages, 12+i, protocol.Passage{
+			ID:        fmt.Sprint(i),
+			Style:     "text",
+			CanAppend: true,
+			Text:      fmt.Sprint("Đoạn ", i, ": ", strings.Repeat("Đề nghị làm rõ nguồn vốn của dự án. ", 1+i%6)),
+		})
 	}
 	return f
 }

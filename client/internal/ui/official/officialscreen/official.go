@@ -82,7 +82,11 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 			return widget.NewTopMiddleBottomLayout(nil, pane.WithSidebar(area, withStatus(details), officialSidebarWidth), toolbar)
 		case v.pages != nil && v.showsPDF && !v.Shell.IsTinyWidth():
 			area, toolbar := v.pages.DrawParts(true)
-			return widget.NewTopMiddleBottomLayout(pane.BannerStack(v.buildNotices()), withStatus(area), widget.Column(0, toolbar, v.buildFooter()))
+			return widget.NewTopMiddleBottomLayout(
+				pane.BannerStack(v.buildNotices()),
+				withStatus(area),
+				widget.Column(0, toolbar, v.buildFooter()),
+			)
 		}
 		return withStatus(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...))
 	}), nil)
@@ -106,7 +110,9 @@ func (v *officialPage) buildFooter() fyne.CanvasObject {
 	}
 	details := widget.NewButton(label, widget.ButtonPlain, func() { v.showPDF(false) })
 	state, _ := display.OfficialState(v.view.Row)
-	rows := []fyne.CanvasObject{widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleBody), details)}
+	rows := []fyne.CanvasObject{
+		widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleBody), details),
+	}
 	if buttons := v.buildButtons(v.view.MainActions, v.view.Step.NeedsAction()); len(buttons) > 0 {
 		rows = append(rows, widget.NewWrappingRow(8, buttons...))
 	}
@@ -132,7 +138,9 @@ func (v *officialPage) buildNextStep(withReadButton bool) fyne.CanvasObject {
 	urgent := v.isUrgent()
 	buttons := v.buildButtons(v.view.MainActions, urgent)
 	if withReadButton {
-		buttons = append(buttons, widget.NewButton(i18n.T("issuing.read"), widget.ButtonTinted, func() { v.read(0) }).WithIcon(icons.BookOpen))
+		buttons = append(buttons,
+			widget.NewButton(i18n.T("issuing.read"), widget.ButtonTinted, func() { v.read(0) }).WithIcon(icons.BookOpen),
+		)
 	}
 	if len(buttons) > 0 {
 		objects = append(objects, widget.NewWrappingRow(8, buttons...))

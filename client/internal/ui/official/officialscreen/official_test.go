@@ -54,18 +54,35 @@ func fakeWithOfficialDocuments() *screentest.Fake {
 	o.User = secretaryID
 	o.State = meeting.State{}
 	o.Roster = roster.State{Org: org.Apply(org.State{}, official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{}))}
-	o.Signers = official.Signers{Secretary: official.Signer{Person: secretaryID, Name: "Trần Thu Vân"}, Chair: official.Signer{Person: chairID, Name: "Trần Minh Khôi"}}
+	o.Signers = official.Signers{
+		Secretary: official.Signer{Person: secretaryID, Name: "Trần Thu Vân"},
+		Chair:     official.Signer{Person: chairID, Name: "Trần Minh Khôi"},
+	}
 	for _, cmd := range []meeting.Command{
-		meeting.Create{Description: meeting.Description{Title: f.MeetingView.Title, Starts: screentest.SampleMeetingTime}, Creator: meeting.Participant{Person: secretaryID, Name: "Trần Thu Vân"}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: chairID, Name: "Trần Minh Khôi", Member: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.Create{
+			Description: meeting.Description{Title: f.MeetingView.Title, Starts: screentest.SampleMeetingTime},
+			Creator:     meeting.Participant{Person: secretaryID, Name: "Trần Thu Vân"},
+		},
+		meeting.SetParticipant{
+			Participant: meeting.Participant{Person: chairID, Name: "Trần Minh Khôi", Member: true, Roles: []meeting.Role{meeting.Chair}},
+		},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: memberID, Name: "Lê Thu Hà", Member: true}},
-		meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo tình hình kinh tế - xã hội tháng 11"}},
+		meeting.AddItem{
+			ID:      "i1",
+			Type:    meeting.ItemReport,
+			Details: meeting.ItemDetails{Title: "Báo cáo tình hình kinh tế - xã hội tháng 11"},
+		},
 		meeting.AddItem{ID: "i2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kế hoạch đầu tư công năm 2027"}},
 		meeting.Publish{},
 	} {
 		must(o.Execute(secretaryID, cmd))
 	}
-	for _, cmd := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "i2", To: meeting.Running}, meeting.RecordConclusion{Item: "i2", Text: "Thống nhất kế hoạch."}, meeting.Close{}} {
+	for _, cmd := range []meeting.Command{
+		meeting.OpenSitting{},
+		meeting.SetItemState{Item: "i2", To: meeting.Running},
+		meeting.RecordConclusion{Item: "i2", Text: "Thống nhất kế hoạch."},
+		meeting.Close{},
+	} {
 		must(o.Execute(chairID, cmd))
 	}
 	return f
@@ -177,7 +194,9 @@ func expectText(s *screentest.Harness, texts ...string) {
 }
 
 func isEnabled(s *screentest.Harness, key string) bool {
-	return slices.ContainsFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool { return b.Label() == i18n.T(key) && b.Enabled() })
+	return slices.ContainsFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool {
+		return b.Label() == i18n.T(key) && b.Enabled()
+	})
 }
 
 func latestMinutes(s *screentest.Harness) official.Version {
@@ -200,12 +219,22 @@ func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 	if canSign {
 		// Nobody has signed on this computer before, and all three tokens are plugged in.
 		f.AvailableSigningMethods = []signing.Method{signing.Token, signing.KeyFile, signing.SignService}
-		f.TokenCertificates = []signing.Certificate{{Fingerprint: "secretary", Subject: "Trần Thu Vân"}, {Fingerprint: "chair", Subject: "TRAN MINH KHOI"}, {Fingerprint: "seal", Subject: "Ủy ban nhân dân xã Tân Minh"}}
+		f.TokenCertificates = []signing.Certificate{
+			{Fingerprint: "secretary", Subject: "Trần Thu Vân"},
+			{Fingerprint: "chair", Subject: "TRAN MINH KHOI"},
+			{Fingerprint: "seal", Subject: "Ủy ban nhân dân xã Tân Minh"},
+		}
 		f.Official.Roster.People = map[roster.PersonID]roster.Person{secretaryID: {Name: "Trần Thu Vân"}, chairID: {Name: "Trần Minh Khôi"}}
 	}
 	c := clickCounter{screentest.New(t, f, screentest.VietnameseOptions(1), size), map[meeting.PersonID]int{}}
-	c.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) { c.count(); done(nil) }
-	c.Options.PickFiles = func(_ bool, chosen func([]desk.File)) { c.count(); chosen([]desk.File{{Name: "signed.pdf"}}) }
+	c.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) {
+		c.count()
+		done(nil)
+	}
+	c.Options.PickFiles = func(_ bool, chosen func([]desk.File)) {
+		c.count()
+		chosen([]desk.File{{Name: "signed.pdf"}})
+	}
 	installDesk(c.Harness)
 	c.OpenAgenda("m")
 	c.Update()

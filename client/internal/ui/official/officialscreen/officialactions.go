@@ -117,7 +117,9 @@ func (v *document) fileActions() (out []widget.MenuItem) {
 		return nil
 	}
 	add := func(labelKey, format string, usesTemplate bool) {
-		request := protocol.GetOfficialDraft.At(v.meetingID, string(v.ref.Type)+"."+format).ForDocument(v.ref).Flag("custom_template", usesTemplate)
+		request := protocol.GetOfficialDraft.At(v.meetingID, string(v.ref.Type)+"."+format).
+			ForDocument(v.ref).
+			Flag("custom_template", usesTemplate)
 		out = append(out, widget.MenuItem{Icon: icons.Download, Label: i18n.T(labelKey), Run: func() {
 			v.afterSaving(func() { v.Shell.Download(request, "") })
 		}})
@@ -196,8 +198,12 @@ func (v *document) beforeSubmitting(f func()) {
 	for _, w := range v.warnings {
 		help = i18n.Join("\n\n", help, i18n.T(w.Key, w.List))
 	}
-	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.check_first"), HelpText: help,
-		YesLabel: i18n.T("issuing.submit_anyway"), NoLabel: i18n.T("common.cancel")}, func() { v.afterSaving(f) })
+	v.Shell.Confirm(widget.Confirmation{
+		Title:    i18n.T("issuing.check_first"),
+		HelpText: help,
+		YesLabel: i18n.T("issuing.submit_anyway"),
+		NoLabel:  i18n.T("common.cancel"),
+	}, func() { v.afterSaving(f) })
 }
 
 func (v *document) submit() {
@@ -260,7 +266,11 @@ func (v *document) pickAndUpload(upload func(officialdocs.Target, session.Upload
 	t := v.view.Target
 	v.Shell.Options.PickFiles(false, func(files []desk.File) {
 		if len(files) > 0 {
-			upload(t, session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open}, v.startRequest("issuing.uploading"))
+			upload(
+				t,
+				session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open},
+				v.startRequest("issuing.uploading"),
+			)
 		}
 	})
 }
@@ -289,8 +299,20 @@ func (v *document) confirmIssue(mail bool) {
 		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_changed"))
 	}
 	unreached := issuingform.UnreachedText(v.Official.Office(), v.view.Issuing, org.DateOf(clock.Now()))
-	help = i18n.Join("\n\n", help, v.doubtsAboutResults(), issuingform.AddresseesText(v.view.Addressees, mail), unreached, i18n.T("issuing.issue_help"))
-	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("issuing.issue_ask"), HelpText: help, YesLabel: label, NoLabel: i18n.T("common.cancel")},
+	help = i18n.Join(
+		"\n\n",
+		help,
+		v.doubtsAboutResults(),
+		issuingform.AddresseesText(v.view.Addressees, mail),
+		unreached,
+		i18n.T("issuing.issue_help"),
+	)
+	v.Shell.Confirm(widget.Confirmation{
+		Title:    i18n.T("issuing.issue_ask"),
+		HelpText: help,
+		YesLabel: label,
+		NoLabel:  i18n.T("common.cancel"),
+	},
 		func() { v.Official.Issue(t, mail, changed, v.startRequest("issuing.busy")) })
 }
 

@@ -28,7 +28,13 @@ func (v *document) buildConclusionsBanner() []fyne.CanvasObject {
 // buildOpenConclusions lists the conclusions that can still be written or changed before the text is frozen.
 func (v *document) buildOpenConclusions() (out []fyne.CanvasObject) {
 	for _, i := range v.view.OpenConclusions {
-		data := widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: i.Title, Subtitle: i18n.T("conclusion.none"), Compact: true, ShowChevron: true}
+		data := widget.CardData{
+			Badge:       widget.Badge{Text: i.Number},
+			Title:       i.Title,
+			Subtitle:    i18n.T("conclusion.none"),
+			Compact:     true,
+			ShowChevron: true,
+		}
 		if i.Conclusion.Text != "" {
 			data.Subtitle = i18n.T("issuing.conclusion_unapproved")
 		}

@@ -113,7 +113,8 @@ func require(ok bool, field *input.TextField, message string) bool {
 }
 
 func (v *document) openCommentForm() {
-	v.newRemarkForm("issuing.comment", "issuing.comment_label", "issuing.comment_help", "issuing.comment_send", v.Official.Comment).open(v.Shell)
+	v.newRemarkForm("issuing.comment", "issuing.comment_label", "issuing.comment_help", "issuing.comment_send", v.Official.Comment).
+		open(v.Shell)
 }
 
 // openReturnForm asks for the reason. If the user has annotated the file, it offers to send those marks, which need no other reason.
@@ -146,7 +147,13 @@ func (v *document) newRemarkForm(titleKey, labelKey, helpKey, submitKey string, 
 	t := v.view.Target
 	field := input.NewTextArea(i18n.T(labelKey), "", 5)
 	draftKey := fmt.Sprintf("%s/%s/%s/%s/%s/%d", titleKey, t.Meeting, t.Ref.Type, t.Ref.Item, t.Ref.Key, t.Version)
-	f := &stepForm{title: i18n.T(titleKey), help: i18n.T(helpKey), submitLabel: i18n.T(submitKey), fields: []*input.TextField{field}, draft: pane.NewDraft(v.Shell.Drafts, draftKey, field)}
+	f := &stepForm{
+		title:       i18n.T(titleKey),
+		help:        i18n.T(helpKey),
+		submitLabel: i18n.T(submitKey),
+		fields:      []*input.TextField{field},
+		draft:       pane.NewDraft(v.Shell.Drafts, draftKey, field),
+	}
 	f.send = func(done func(error)) bool {
 		text := strings.TrimSpace(field.Text())
 		if !require(text != "" || f.isTextOptional, field, i18n.T("desk.needed")) ||
@@ -181,7 +188,12 @@ func (v *document) openDeadlineForm() {
 		date.SetText(form.FormatDate(m.CommentsUntil))
 		clock.SetText(form.FormatTimeOfDay(m.CommentsUntil))
 	}
-	f := &stepForm{title: i18n.T("issuing.request_comments"), help: i18n.T("issuing.deadline_help"), submitLabel: i18n.T("common.send"), fields: []*input.TextField{date, clock}}
+	f := &stepForm{
+		title:       i18n.T("issuing.request_comments"),
+		help:        i18n.T("issuing.deadline_help"),
+		submitLabel: i18n.T("common.send"),
+		fields:      []*input.TextField{date, clock},
+	}
 	isSubmitted := m.State == official.Submitted && !m.NeedsResubmission()
 	if !isSubmitted {
 		f.submitLabel = i18n.T("issuing.submit_and_request")

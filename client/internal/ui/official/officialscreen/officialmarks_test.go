@@ -11,7 +11,12 @@ import (
 func TestChairReturnsADraftWithMarks(t *testing.T) {
 	s := startOnMinutes(t, fakeAfter(chairID, submitted))
 	packed, _ := ink.Box{MinX: 80, MinY: 100, MaxX: 300, MaxY: 160}.Pack()
-	must(s.Fake.AddStroke("m", annotations.StrokeDestination{Page: 2, Version: 1}, ink.Stroke{ID: "s", Tool: ink.Ellipse, Colour: 1, Ink: packed}))
+	must(s.Fake.AddStroke("m", annotations.StrokeDestination{Page: 2, Version: 1}, ink.Stroke{
+		ID:     "s",
+		Tool:   ink.Ellipse,
+		Colour: 1,
+		Ink:    packed,
+	}))
 	press(s, "issuing.return", "issuing.keep_marks")
 	form := s.TopView().(*stepForm)
 	form.submit()

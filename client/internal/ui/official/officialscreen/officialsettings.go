@@ -68,8 +68,13 @@ func (v *document) resetText(useTemplate bool) {
 }
 
 func (v *document) remove() {
-	question := widget.Confirmation{Title: i18n.T("issuing.remove_ask"), HelpText: v.Title(), YesLabel: i18n.T("issuing.remove"),
-		NoLabel: i18n.T("common.cancel"), Destructive: true}
+	question := widget.Confirmation{
+		Title:       i18n.T("issuing.remove_ask"),
+		HelpText:    v.Title(),
+		YesLabel:    i18n.T("issuing.remove"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}
 	v.Shell.Confirm(question, func() {
 		err := v.Commands.Submit(v.meetingID, meeting.RemoveOfficial{OfficialRef: v.ref})
 		v.Shell.ShowCommandResult(err)
@@ -81,5 +86,10 @@ func (v *document) remove() {
 
 // linkCard returns a card that leads to another screen.
 func linkCard(icon icons.Name, titleKey, subtitleKey string, open func()) fyne.CanvasObject {
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: i18n.T(titleKey), Subtitle: i18n.T(subtitleKey), ShowChevron: true}, open)
+	return widget.NewCard(widget.CardData{
+		Badge:       widget.Badge{Icon: icon},
+		Title:       i18n.T(titleKey),
+		Subtitle:    i18n.T(subtitleKey),
+		ShowChevron: true,
+	}, open)
 }

@@ -49,7 +49,11 @@ func TestScanWithFewerPagesIsPointedOut(t *testing.T) {
 	for pages, want := range map[int]bool{1: true, 3: false, 6: false} {
 		s := startOnMinutes(t, fakeAfter(secretaryID, submitted, approved, numbered))
 		scan := official.File{Hash: strings.Repeat("5c", 32), Pages: pages, Bytes: 1}
-		must(s.Fake.Official.Execute(secretaryID, meeting.AttachOfficialScan{OfficialRef: meeting.OfficialRef{Type: official.Minutes}, Version: 1, File: scan}))
+		must(s.Fake.Official.Execute(secretaryID, meeting.AttachOfficialScan{
+			OfficialRef: meeting.OfficialRef{Type: official.Minutes},
+			Version:     1,
+			File:        scan,
+		}))
 		s.Update()
 		warning := i18n.T("issuing.scan_too_short", pages, 3)
 		isShown := s.ShowsText(warning)
@@ -67,13 +71,21 @@ func TestIssuingNamesTheAddresseesAndThenTheirEmails(t *testing.T) {
 	fake.Addressees = []protocol.Addressee{{Name: "An", HasAddress: true}, {Name: "Bình", HasAddress: true}, {Name: "Chi"}}
 	s.Update()
 	press(s, "issuing.issue")
-	for _, want := range []string{i18n.T("issuing.addressees", 3, "An, Bình, Chi"), i18n.T("issuing.addressees_mailed", 2), i18n.T("issuing.email_missing", 1, "Chi")} {
+	for _, want := range []string{
+		i18n.T("issuing.addressees", 3, "An, Bình, Chi"),
+		i18n.T("issuing.addressees_mailed", 2),
+		i18n.T("issuing.email_missing", 1, "Chi"),
+	} {
 		if !s.DialogShowsText(want) {
 			t.Errorf("the question lacks %q", want)
 		}
 	}
-	fake.Addressees = []protocol.Addressee{{Name: "An", Email: protocol.EmailSent}, {Name: "Bình", Email: protocol.EmailRefused}, {Name: "Chi"},
-		{Name: "Dũng", HasAddress: true}}
+	fake.Addressees = []protocol.Addressee{
+		{Name: "An", Email: protocol.EmailSent},
+		{Name: "Bình", Email: protocol.EmailRefused},
+		{Name: "Chi"},
+		{Name: "Dũng", HasAddress: true},
+	}
 	press(s, "issuing.issue_and_mail")
 	expectText(s, i18n.T("issuing.email_sent", 1, "An"))
 	expectText(s, i18n.T("issuing.email_refused", 1, "Bình"))

@@ -139,7 +139,9 @@ func (o *openPassage) update(p minutes.Passage) {
 	if !p.Conflict {
 		shown.ServerText = ""
 	}
-	o.controls.RebuildIfChanged([]any{shown, p.Text == "", p.ChangedFigures()}, func() fyne.CanvasObject { return o.editor.buildControls(p) })
+	o.controls.RebuildIfChanged([]any{shown, p.Text == "", p.ChangedFigures()}, func() fyne.CanvasObject {
+		return o.editor.buildControls(p)
+	})
 }
 
 // isInEditor is false for recorded data, which is chosen above the text or set by a later step.
@@ -219,16 +221,24 @@ func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
 	edits := v.saver.edits
 	var buttons []fyne.CanvasObject
 	if p.CanAppend {
-		buttons = append(buttons, widget.NewButton(i18n.T("official.add"), widget.ButtonTinted, func() { v.appendAfter(p) }).WithIcon(icons.Plus))
+		buttons = append(buttons,
+			widget.NewButton(i18n.T("official.add"), widget.ButtonTinted, func() { v.appendAfter(p) }).WithIcon(icons.Plus),
+		)
 	}
 	if p.Edited && !p.IsAppended() && !p.NeedsReview() {
 		buttons = append(buttons, v.editButton("editor.revert", p.ID, edits.Revert).WithIcon(icons.Undo2))
 	}
 	if p.Text != "" {
-		buttons = append(buttons, v.editButton("official.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2))
+		buttons = append(buttons,
+			v.editButton("official.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2),
+		)
 	}
 	if figures := strings.Join(p.ChangedFigures(), ", "); figures != "" && !p.NeedsReview() {
-		return widget.Column(8, widget.NewBanner(widget.BannerNotice, i18n.T("official.changed_figures", figures), "", nil), widget.NewWrappingRow(8, buttons...))
+		return widget.Column(
+			8,
+			widget.NewBanner(widget.BannerNotice, i18n.T("official.changed_figures", figures), "", nil),
+			widget.NewWrappingRow(8, buttons...),
+		)
 	} else if !p.NeedsReview() {
 		return widget.NewWrappingRow(8, buttons...)
 	}
@@ -239,23 +249,48 @@ func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
 func (v *editor) buildReview(p minutes.Passage) fyne.CanvasObject {
 	edits := v.saver.edits
 	panel := func(caption, text string, choices ...fyne.CanvasObject) fyne.CanvasObject {
-		return widget.NewPanel(widget.Column(8, widget.NewText(caption, widget.StyleStrong), widget.NewText(text, widget.StyleBody), widget.NewWrappingRow(8, choices...))).
+		return widget.NewPanel(widget.Column(
+			8,
+			widget.NewText(caption, widget.StyleStrong),
+			widget.NewText(text, widget.StyleBody),
+			widget.NewWrappingRow(8, choices...),
+		)).
 			WithColors(theme.CardBackground, theme.AccentColor)
 	}
 	switch {
 	case p.Orphaned:
 		copyText := widget.NewButton(i18n.T("editor.copy"), widget.ButtonTinted, func() { input.CopyText(p.Text) }).WithIcon(icons.Copy)
-		return panel(i18n.T("editor.orphaned"), p.Text, copyText, v.editButton("official.forget", p.ID, edits.Revert).WithIcon(icons.Trash2))
+		return panel(
+			i18n.T("editor.orphaned"),
+			p.Text,
+			copyText,
+			v.editButton("official.forget", p.ID, edits.Revert).WithIcon(icons.Trash2),
+		)
 	case p.Conflict:
 		caption := i18n.T("official.source_news")
 		if !p.At.IsZero() {
 			caption = i18n.T("official.quicker", cmp.Or(p.By, "?"))
 		}
-		return panel(caption, cmp.Or(p.ServerText, i18n.T("official.left_out")), v.editButton("official.undo", p.ID, edits.Discard), v.editButton("editor.keep", p.ID, edits.KeepMine))
+		return panel(
+			caption,
+			cmp.Or(p.ServerText, i18n.T("official.left_out")),
+			v.editButton("official.undo", p.ID, edits.Discard),
+			v.editButton("editor.keep", p.ID, edits.KeepMine),
+		)
 	case p.ErrorCode != "":
-		return panel(i18n.T("editor.refused"), i18n.Refusal(p.ErrorCode), v.editButton("common.retry", p.ID, edits.KeepMine), v.editButton("editor.discard", p.ID, edits.Discard))
+		return panel(
+			i18n.T("editor.refused"),
+			i18n.Refusal(p.ErrorCode),
+			v.editButton("common.retry", p.ID, edits.KeepMine),
+			v.editButton("editor.discard", p.ID, edits.Discard),
+		)
 	}
-	return panel(i18n.T("official.source_news"), p.GeneratedText, v.editButton("official.undo", p.ID, edits.Revert), v.editButton("editor.keep", p.ID, edits.KeepMine))
+	return panel(
+		i18n.T("official.source_news"),
+		p.GeneratedText,
+		v.editButton("official.undo", p.ID, edits.Revert),
+		v.editButton("editor.keep", p.ID, edits.KeepMine),
+	)
 }
 
 // tableText separates a table's cells with dots instead of em spaces, which are lost when a line wraps.

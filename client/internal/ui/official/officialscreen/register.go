@@ -28,7 +28,12 @@ const cardsPageSize = 50
 
 // OpenRegister shows the official documents that the user may read. Those who prepare meetings also get every number of the office.
 func (a *Area) OpenRegister() {
-	v := &registerPage{Area: a, maxCards: cardsPageSize, scroll: pane.NewScroll(), keepsRegister: a.Agenda.Meetings().CanCreate}
+	v := &registerPage{
+		Area:          a,
+		maxCards:      cardsPageSize,
+		scroll:        pane.NewScroll(),
+		keepsRegister: a.Agenda.Meetings().CanCreate,
+	}
 	v.table = a.Shell.NewRegister(v.Title(), v.open)
 	v.table.Empty = v.buildEmpty
 	v.issued = a.Official.Issued()
@@ -165,7 +170,12 @@ func (v *registerPage) fillTable() {
 		{Title: i18n.T("register.state"), Width: 188, IsFilter: true},
 	}
 	if v.keepsRegister {
-		columns = slices.Insert(columns, 4, table.Column{Title: i18n.T("issuer.issuer"), Width: 120, Stretch: 2, IsFilter: true})
+		columns = slices.Insert(columns, 4, table.Column{
+			Title:    i18n.T("issuer.issuer"),
+			Width:    120,
+			Stretch:  2,
+			IsFilter: true,
+		})
 	}
 	var rows []table.Row
 	v.byRowID = map[string]officialdocs.InboxEntry{}

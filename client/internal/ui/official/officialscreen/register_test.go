@@ -22,8 +22,15 @@ func fakeWithRegister() *screentest.Fake {
 	f.MeetingsView.CanCreate = true
 	f.MeetingView.Now = screentest.SampleMeetingTime
 	entry := func(kind official.Kind, serial int, date, symbol string, state official.State, title string) protocol.RegisterEntry {
-		return protocol.RegisterEntry{Kind: kind, Number: official.Number{Serial: serial, Date: date}, Symbol: symbol, State: state,
-			IssuerName: "Ủy ban nhân dân xã Tân Minh", Meeting: map[bool]string{true: "m"}[title != ""], Title: title}
+		return protocol.RegisterEntry{
+			Kind:       kind,
+			Number:     official.Number{Serial: serial, Date: date},
+			Symbol:     symbol,
+			State:      state,
+			IssuerName: "Ủy ban nhân dân xã Tân Minh",
+			Meeting:    map[bool]string{true: "m"}[title != ""],
+			Title:      title,
+		}
 	}
 	f.Official.Numbers = []protocol.RegisterEntry{
 		entry(official.Minutes, 41, "2025-12-20", "BB-UBND", official.Issued, "Phiên họp cuối năm"),
@@ -73,7 +80,12 @@ func TestOnlyThoseWhoPrepareMeetingsHaveTheRegister(t *testing.T) {
 
 func TestRegisterJoinsTheNumbersWithTheUsersOwnDocuments(t *testing.T) {
 	f := fakeWithRegister()
-	f.Official.Numbers = append(f.Official.Numbers, protocol.RegisterEntry{Kind: official.Resolution, State: official.Submitted, Meeting: "m", Title: "Chờ duyệt"})
+	f.Official.Numbers = append(f.Official.Numbers, protocol.RegisterEntry{
+		Kind:    official.Resolution,
+		State:   official.Submitted,
+		Meeting: "m",
+		Title:   "Chờ duyệt",
+	})
 	row := func(id string, kind official.Kind) officialdocs.Row {
 		return officialdocs.Row{Target: officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Type: kind}}}
 	}
@@ -83,7 +95,10 @@ func TestRegisterJoinsTheNumbersWithTheUsersOwnDocuments(t *testing.T) {
 	received.Date = f.Official.Numbers[1].Day()
 	received.State = official.Issued
 	due.Step = official.StepSubmit
-	f.Official.Entries = []officialdocs.InboxEntry{{Row: received, MeetingTitle: "Gửi tới tôi", IsExternal: true}, {Row: due, MeetingTitle: "Chưa trình"}}
+	f.Official.Entries = []officialdocs.InboxEntry{
+		{Row: received, MeetingTitle: "Gửi tới tôi", IsExternal: true},
+		{Row: due, MeetingTitle: "Chưa trình"},
+	}
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 	openRegister(s)
 	var got []string

@@ -62,8 +62,12 @@ type rowList struct {
 func newRowList() *rowList {
 	l := &rowList{}
 	l.ExtendBaseWidget(l)
-	l.renderer = &render.Renderer{OnLayout: l.placeRows, OnRefresh: func() {}, Size: l.Size,
-		OnMinSize: func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, l.measure(l.Size().Width)) }}
+	l.renderer = &render.Renderer{
+		OnLayout:  l.placeRows,
+		OnRefresh: func() {},
+		Size:      l.Size,
+		OnMinSize: func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, l.measure(l.Size().Width)) },
+	}
 	l.scroll = widget.NewScroll(l)
 	l.scroll.OnScrolled = func(fyne.Position) { l.placeRows(l.Size()) }
 	l.view = container.New(viewportLayout{l}, l.scroll)

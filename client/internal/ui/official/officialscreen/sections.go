@@ -18,8 +18,13 @@ import (
 
 // documentCard returns the card data of a document: its name, state and next step.
 func documentCard(r officialdocs.Row) widget.CardData {
-	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: display.OfficialName(r), Subtitle: stepText(r),
-		Chips: []*widget.Chip{stateChip(r)}, ShowChevron: true}
+	return widget.CardData{
+		Badge:       widget.Badge{Icon: icons.FileText},
+		Title:       display.OfficialName(r),
+		Subtitle:    stepText(r),
+		Chips:       []*widget.Chip{stateChip(r)},
+		ShowChevron: true,
+	}
 }
 
 // MeetingSection lists, for the agenda screen, the documents that are on their way or issued. Of those that were never
@@ -37,7 +42,11 @@ func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(r.Meeting, r.Ref, 0) }))
 		}
 		if offersInvitation { // many offices send it without issuing it here
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: i18n.T("official.kind.invitation"), Subtitle: i18n.T("issuing.download")}
+			data := widget.CardData{
+				Badge:    widget.Badge{Icon: icons.Download},
+				Title:    i18n.T("official.kind.invitation"),
+				Subtitle: i18n.T("issuing.download"),
+			}
 			out = append(out, widget.NewCard(data, func() {
 				a.Shell.Download(protocol.GetOfficialDraft.At(m.ID, protocol.DraftInvitation+".pdf"), "")
 			}))

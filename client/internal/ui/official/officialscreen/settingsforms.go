@@ -88,7 +88,13 @@ func (v *document) openBlanksForm() {
 }
 
 // addDocument creates a document, and shows it in place of the form.
-func (a *Area) addDocument(f *form.Form, meetingID string, ref meeting.OfficialRef, settings official.Settings, source *session.UploadFile) {
+func (a *Area) addDocument(
+	f *form.Form,
+	meetingID string,
+	ref meeting.OfficialRef,
+	settings official.Settings,
+	source *session.UploadFile,
+) {
 	a.Official.Configure(officialdocs.Target{Meeting: meetingID, Ref: ref, Version: 1}, settings, source,
 		f.BeginRequest(func() { a.OpenOfficial(meetingID, ref, 0) }))
 }
@@ -160,6 +166,10 @@ func (a *Area) addStatistics(meetingID string) {
 			a.addDocument(f, meetingID, ref, official.Settings{Subject: statisticsSubject, Statistics: period}, nil)
 			return nil
 		}
-		return []fyne.CanvasObject{widget.NewText(i18n.T("issuing.add_statistics_what"), widget.StyleSecondary), from.Object(), until.Object()}
+		return []fyne.CanvasObject{
+			widget.NewText(i18n.T("issuing.add_statistics_what"), widget.StyleSecondary),
+			from.Object(),
+			until.Object(),
+		}
 	})
 }

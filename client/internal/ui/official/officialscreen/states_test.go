@@ -68,11 +68,23 @@ func officialCases() []screentest.Case {
 			{Row: fakeAfter(memberID, issuedOnPaper...)().Official.Rows("m")[0], MeetingTitle: f.MeetingsView.Past[0].Title}}
 		return f
 	}
-	digital := []stage{submitted, approved, signedAs(chairID, official.ChairSigner), signedAs(secretaryID, official.SecretarySigner), numbered}
+	digital := []stage{
+		submitted,
+		approved,
+		signedAs(chairID, official.ChairSigner),
+		signedAs(secretaryID, official.SecretarySigner),
+		numbered,
+	}
 	return []screentest.Case{
 		{"official-home", withInbox, vi, smallDesktop, nil},
 		{"official-issued", withInbox, vi, smallDesktop, func(s *screentest.Harness) { s.OpenPlace(shell.PlaceDocuments) }},
-		{"official-agenda", fakeAfter(memberID, issuedOnPaper...), vi, screentest.PhoneSize, func(s *screentest.Harness) { s.OpenAgenda("m") }},
+		{
+			"official-agenda",
+			fakeAfter(memberID, issuedOnPaper...),
+			vi,
+			screentest.PhoneSize,
+			func(s *screentest.Harness) { s.OpenAgenda("m") },
+		},
 		{"official-returned", fakeAfter(secretaryID, commented, returned), vi, portraitSize, openMinutes},
 		{"official-conclude", fakeAfter(chairID), vi, smallDesktop, openMinutes},
 		{"official-submit-warning", fakeAfter(secretaryID), vi, screentest.PhoneSize, then("issuing.submit")},
@@ -85,6 +97,12 @@ func officialCases() []screentest.Case {
 		{"official-seal-en", fakeAfter(secretaryID, digital...), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, openMinutes},
 		{"official-number", fakeAfter(secretaryID, submitted, approved), vi, screentest.PhoneSize, then("issuing.sign_on_paper")},
 		{"official-issue", fakeAfter(secretaryID, submitted, approved, numbered, scanned), vi, screentest.PhoneSize, then("issuing.issue")},
-		{"official-replaced", fakeAfter(memberID, slices.Concat(issuedOnPaper, []stage{corrected}, issuedOnPaper)...), vi, screentest.TabletSize, openMinutes},
+		{
+			"official-replaced",
+			fakeAfter(memberID, slices.Concat(issuedOnPaper, []stage{corrected}, issuedOnPaper)...),
+			vi,
+			screentest.TabletSize,
+			openMinutes,
+		},
 	}
 }

@@ -66,8 +66,15 @@ func (a *Area) NewTab(meetingID string, show func(), isShown func() bool) pane.T
 }
 
 func (a *Area) newTab(meetingID string, show func(), isShown func() bool) *tab {
-	return &tab{Area: a, meetingID: meetingID, show: show, isShown: isShown,
-		root: pane.NewSpaceFillingComponent(), list: pane.NewSpaceFillingComponent(), listScroll: pane.NewScroll()}
+	return &tab{
+		Area:       a,
+		meetingID:  meetingID,
+		show:       show,
+		isShown:    isShown,
+		root:       pane.NewSpaceFillingComponent(),
+		list:       pane.NewSpaceFillingComponent(),
+		listScroll: pane.NewScroll(),
+	}
 }
 
 // Object implements pane.Tab.
@@ -88,7 +95,9 @@ func (t *tab) Refresh() {
 	t.meeting = t.Agenda.Meeting(t.meetingID)
 	t.rows = t.Official.Rows(t.meetingID)
 	if len(t.rows) == 0 || t.isSingle && t.indexOf(t.doc.ref) < 0 {
-		t.root.RebuildIfChanged("", func() fyne.CanvasObject { return widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil) })
+		t.root.RebuildIfChanged("", func() fyne.CanvasObject {
+			return widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil)
+		})
 		return
 	}
 	t.updateSelection()
@@ -144,9 +153,17 @@ func (t *tab) selectDocument(ref meeting.OfficialRef) {
 	}
 	t.Close()
 	key := documentKey{t.meetingID, ref}
-	t.selection = &selection{doc: t.newDocument(key, t.isShown), saver: t.autosaverFor(key), preview: newPreview(t.Shell.Host, key),
-		switcher: pane.NewComponent(), head: pane.NewComponent(), foot: pane.NewComponent(),
-		body: pane.NewSpaceFillingComponent(), page: pane.NewSpaceFillingComponent(), remarkScroll: pane.NewScroll()}
+	t.selection = &selection{
+		doc:          t.newDocument(key, t.isShown),
+		saver:        t.autosaverFor(key),
+		preview:      newPreview(t.Shell.Host, key),
+		switcher:     pane.NewComponent(),
+		head:         pane.NewComponent(),
+		foot:         pane.NewComponent(),
+		body:         pane.NewSpaceFillingComponent(),
+		page:         pane.NewSpaceFillingComponent(),
+		remarkScroll: pane.NewScroll(),
+	}
 }
 
 func (t *tab) setEditable(isEditable bool) {
@@ -224,11 +241,19 @@ func (t *tab) buildColumns() fyne.CanvasObject {
 func (t *tab) buildList() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, r := range t.rows {
-		data := widget.CardData{Title: display.OfficialName(r), Chips: []*widget.Chip{widget.NewChip(listState(r))},
-			Selected: r.Ref == t.doc.ref, Compact: true, ChipsBelow: true, ClampsTitle: true}
+		data := widget.CardData{
+			Title:       display.OfficialName(r),
+			Chips:       []*widget.Chip{widget.NewChip(listState(r))},
+			Selected:    r.Ref == t.doc.ref,
+			Compact:     true,
+			ChipsBelow:  true,
+			ClampsTitle: true,
+		}
 		objects = append(objects, widget.NewCard(data, func() { t.openInTab(documentKey{t.meetingID, r.Ref}) }))
 	}
-	add := widget.NewButton(i18n.T("issuing.add"), widget.ButtonPlain, func() { widget.ShowMenu(t.Shell.Window.Canvas(), t.listActions()...) })
+	add := widget.NewButton(i18n.T("issuing.add"), widget.ButtonPlain, func() {
+		widget.ShowMenu(t.Shell.Window.Canvas(), t.listActions()...)
+	})
 	objects = append(objects, widget.NewWrappingRow(0, add.WithIcon(icons.Plus)))
 	pane.SetScrollContent(t.listScroll, widget.WithPadding(8, 8, widget.Column(2, objects...)))
 	return t.listScroll
@@ -269,7 +294,11 @@ func (t *tab) listActions() (out []widget.MenuItem) {
 	if t.Shell.Options.PickFiles != nil {
 		out = append(out, widget.MenuItem{Icon: icons.Upload, Label: i18n.T("issuing.add_file"), Run: func() { t.addOwnText(t.meetingID) }})
 	}
-	return append(out, widget.MenuItem{Icon: icons.ChartColumn, Label: i18n.T("issuing.add_statistics"), Run: func() { t.addStatistics(t.meetingID) }})
+	return append(out, widget.MenuItem{
+		Icon:  icons.ChartColumn,
+		Label: i18n.T("issuing.add_statistics"),
+		Run:   func() { t.addStatistics(t.meetingID) },
+	})
 }
 
 // DossierSection lists the documents that a meeting's dossier has or lacks. missing names those that it lacks.

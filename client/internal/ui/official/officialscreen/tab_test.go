@@ -63,7 +63,10 @@ func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
 		t.Errorf("fetched %q before the text was saved", *requests)
 	}
 	s.fireTimer()
-	if !slices.Contains(*requests, "minutes 2") || slices.Contains(*requests, "minutes 1") || before == nil || second.picture.Image == before {
+	if !slices.Contains(*requests, "minutes 2") ||
+		slices.Contains(*requests, "minutes 1") ||
+		before == nil ||
+		second.picture.Image == before {
 		t.Errorf("fetched %q, want a new image of only the visible pages", *requests)
 	}
 	if list.scroll.Offset != offset || offset.Y == 0 || s.Window.Canvas().Focused() != field {
@@ -236,10 +239,18 @@ func TestLateRollCallIsPointedOutUntilItIsCorrected(t *testing.T) {
 	}
 	opened := state.Sittings[0].Started
 	state.Sittings[0].Ended = opened.Add(time.Hour)
-	state.Sittings[0].Attendance = state.Sittings[0].Attendance.WithEntry(attendance.PresenceChange{As: attendance.Present, At: opened.Add(20 * time.Minute), By: memberID}, memberID)
+	state.Sittings[0].Attendance = state.Sittings[0].Attendance.WithEntry(
+		attendance.PresenceChange{As: attendance.Present, At: opened.Add(20 * time.Minute), By: memberID},
+		memberID,
+	)
 	s.Update()
 	expectText(s, warning)
-	must(f.Official.Execute(secretaryID, meeting.CorrectAttendance{Sitting: 1, Person: memberID, As: attendance.Present, Reason: "Điểm danh muộn"}))
+	must(f.Official.Execute(secretaryID, meeting.CorrectAttendance{
+		Sitting: 1,
+		Person:  memberID,
+		As:      attendance.Present,
+		Reason:  "Điểm danh muộn",
+	}))
 	s.Update()
 	if s.ShowsText(warning) {
 		t.Error("the warning stays after the correction")

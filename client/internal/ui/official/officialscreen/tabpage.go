@@ -118,8 +118,12 @@ func (t *tab) buildFile() fyne.CanvasObject {
 		return b
 	}
 	read := widget.NewButton(i18n.T("issuing.read"), widget.ButtonPlain, func() { t.OpenReader(doc.readerOptions(page)) })
-	bar := widget.NewWrappingRow(4, turn(icons.ChevronLeft, "reader.previous", page-1),
-		widget.NewText(i18n.T("reader.page_short", min(page, count), count), widget.StyleBody), turn(icons.ChevronRight, "reader.next", page+1),
-		read.WithIcon(icons.BookOpen))
+	bar := widget.NewWrappingRow(
+		4,
+		turn(icons.ChevronLeft, "reader.previous", page-1),
+		widget.NewText(i18n.T("reader.page_short", min(page, count), count), widget.StyleBody),
+		turn(icons.ChevronRight, "reader.next", page+1),
+		read.WithIcon(icons.BookOpen),
+	)
 	return widget.NewTopMiddleBottomLayout(nil, area, widget.NewBar(widget.WithPadding(8, 4, bar)))
 }

@@ -165,7 +165,9 @@ func (t *tab) unconcludedText() string {
 
 // offered returns the actions that need a control in the tab.
 func (t *tab) offered(actions []officialdocs.Action) []officialdocs.Action {
-	return slices.DeleteFunc(slices.Clone(actions), func(a officialdocs.Action) bool { return a == officialdocs.ActionEdit || !t.doc.supports(a) })
+	return slices.DeleteFunc(slices.Clone(actions), func(a officialdocs.Action) bool {
+		return a == officialdocs.ActionEdit || !t.doc.supports(a)
+	})
 }
 
 // run takes an action from a control that cannot be disabled.
@@ -211,8 +213,11 @@ func (t *tab) buildHead() fyne.CanvasObject {
 		if isSignedByChair(m.Ref) {
 			signer = i18n.T("issuing.signed_by_chair")
 		}
-		objects = append(objects, pane.EqualColumnsOrStack(theme.Gap, 160, t.issuingField("issuer.issuer", office.Org.Units[m.Issuing.Issuer].Name),
-			t.issuingField("issuer.signer", cmp.Or(office.People[m.Issuing.Signer].Name, signer))), widget.Column(0))
+		objects = append(objects,
+			pane.EqualColumnsOrStack(theme.Gap, 160, t.issuingField("issuer.issuer", office.Org.Units[m.Issuing.Issuer].Name),
+				t.issuingField("issuer.signer", cmp.Or(office.People[m.Issuing.Signer].Name, signer))),
+			widget.Column(0),
+		)
 	}
 	return widget.WithPadding(16, 6, widget.Column(4, objects...))
 }
@@ -229,7 +234,8 @@ func (t *tab) issuingField(labelKey, value string) fyne.CanvasObject {
 }
 
 func (t *tab) menuButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.Ellipsis, i18n.T("issuing.menu"), func() { widget.ShowMenu(t.Shell.Window.Canvas(), t.menu()...) }).WithoutLabel()
+	return widget.NewIconButton(icons.Ellipsis, i18n.T("issuing.menu"), func() { widget.ShowMenu(t.Shell.Window.Canvas(), t.menu()...) }).
+		WithoutLabel()
 }
 
 func (t *tab) menu() (out []widget.MenuItem) {
@@ -286,7 +292,12 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(": ", i18n.T("issuing.state_returned"), reason), "", nil))
 	}
 	if m.LacksQuorumAtOpening && !t.isSingle {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("issuing.opening_quorum"), i18n.T("correct.title"), t.correct))
+		objects = append(objects, widget.NewBanner(
+			widget.BannerNotice,
+			i18n.T("issuing.opening_quorum"),
+			i18n.T("correct.title"),
+			t.correct,
+		))
 	}
 	if items := t.unconcluded(); len(items) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerInfo, t.unconcludedText(), i18n.T("conclusion.write"),
@@ -316,7 +327,14 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 // buildDetails takes the place of the editor for a document whose text cannot be edited.
 func (t *tab) buildDetails() fyne.CanvasObject {
 	doc := t.doc
-	objects := slices.Concat(doc.buildNotices(), doc.buildStepTexts(), t.buildButtons(), t.buildTasksBanner(), doc.buildRemarks(), doc.buildHistory())
+	objects := slices.Concat(
+		doc.buildNotices(),
+		doc.buildStepTexts(),
+		t.buildButtons(),
+		t.buildTasksBanner(),
+		doc.buildRemarks(),
+		doc.buildHistory(),
+	)
 	pane.SetScrollContent(doc.scroll, widget.WithPadding(16, 8, widget.Column(theme.Gap, objects...)))
 	return doc.scroll
 }

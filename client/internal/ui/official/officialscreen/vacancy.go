@@ -48,15 +48,30 @@ func (v *vacancyPage) Model() any { return i18n.CurrentLanguage() }
 func (v *vacancyPage) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(vacancyText(v.vacancy), widget.StyleBody)}
 	for _, p := range v.vacancy.Candidates {
-		card := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: p.Name, Subtitle: p.Position, Compact: true, ShowChevron: true}
+		card := widget.CardData{
+			Badge:       widget.Badge{Icon: icons.UserCheck},
+			Title:       p.Name,
+			Subtitle:    p.Position,
+			Compact:     true,
+			ShowChevron: true,
+		}
 		objects = append(objects, widget.NewCard(card, func() { v.confirm(p) }))
 	}
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(
+		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...),
+		nil,
+	)
 }
 
 // confirm asks first, because a closed meeting does not allow taking a role away.
 func (v *vacancyPage) confirm(p meeting.Participant) {
-	question := widget.Confirmation{Title: p.Name, HelpText: i18n.T(vacancyTextKeys[v.vacancy.Role].effect), YesLabel: i18n.T("issuing.vacancy_assign"), NoLabel: i18n.T("common.cancel")}
+	question := widget.Confirmation{
+		Title:    p.Name,
+		HelpText: i18n.T(vacancyTextKeys[v.vacancy.Role].effect),
+		YesLabel: i18n.T("issuing.vacancy_assign"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
 	v.Shell.Confirm(question, func() {
 		err := v.Commands.Submit(v.meetingID, meeting.SetParticipant{Participant: p.WithRole(v.vacancy.Role)})
 		v.Shell.Pop()

@@ -118,7 +118,9 @@ func milestoneText(m officialdocs.Milestone) string {
 }
 
 var signatureKeyByRole = map[official.SignerRole]string{
-	official.SecretarySigner: "issuing.signed_secretary", official.ChairSigner: "issuing.signed_chair", official.Seal: "issuing.signed_seal",
+	official.SecretarySigner: "issuing.signed_secretary",
+	official.ChairSigner:     "issuing.signed_chair",
+	official.Seal:            "issuing.signed_seal",
 }
 
 // signatureLines lists the digital signatures and the people who have yet to sign, one per line, or mentions the scan

@@ -47,7 +47,14 @@ func (a *Area) CanSign() bool {
 // Open shows the page for signing a document, whose name is title. The page closes itself after signing. Call it only
 // if CanSign is true. onPaper starts signing on paper instead, and may be nil.
 func (a *Area) Open(doc signing.Document, title string, onPaper func()) {
-	v := &signPage{Area: a, document: doc, title: title, onPaper: onPaper, scroll: pane.NewScroll(), secret: input.NewPasswordField(i18n.T("sign.pin"), "")}
+	v := &signPage{
+		Area:     a,
+		document: doc,
+		title:    title,
+		onPaper:  onPaper,
+		scroll:   pane.NewScroll(),
+		secret:   input.NewPasswordField(i18n.T("sign.pin"), ""),
+	}
 	v.secret.OnSubmitted = func(string) { v.sign() }
 	v.secret.OnCancelled = a.Shell.GoBack
 	v.state.choice = a.Signing.LastChoice(doc.Role)

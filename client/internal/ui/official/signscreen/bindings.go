@@ -68,9 +68,19 @@ func describeCertificate(c roster.Certificate) string {
 // nextChange returns the question and the request that revoke a binding in force, or confirm any other.
 func nextChange(b protocol.Binding) (widget.Confirmation, protocol.Request[protocol.Bindings]) {
 	c := b.Certificate
-	change := roster.SetCertificate{Fingerprint: c.Fingerprint, Subject: c.Subject, Person: c.Person, Unit: c.Unit, Revoked: !b.Proposed && !c.Revoked}
-	ask := widget.Confirmation{Title: i18n.T("bindings.confirm_ask", b.HolderName), HelpText: describeCertificate(c),
-		YesLabel: i18n.T("bindings.confirm"), NoLabel: i18n.T("common.cancel")}
+	change := roster.SetCertificate{
+		Fingerprint: c.Fingerprint,
+		Subject:     c.Subject,
+		Person:      c.Person,
+		Unit:        c.Unit,
+		Revoked:     !b.Proposed && !c.Revoked,
+	}
+	ask := widget.Confirmation{
+		Title:    i18n.T("bindings.confirm_ask", b.HolderName),
+		HelpText: describeCertificate(c),
+		YesLabel: i18n.T("bindings.confirm"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
 	if change.Revoked {
 		ask.Title = i18n.T("bindings.revoke_ask", b.HolderName)
 		ask.YesLabel = i18n.T("bindings.revoke")

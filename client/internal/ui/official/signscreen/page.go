@@ -49,8 +49,16 @@ type pageState struct {
 }
 
 var (
-	methodLabelKeys = map[signing.Method]string{signing.Token: "sign.with_token", signing.KeyFile: "sign.with_file", signing.SignService: "sign.with_service"}
-	roleTextKeys    = map[official.SignerRole]string{official.SecretarySigner: "sign.as_secretary", official.ChairSigner: "sign.as_chair", official.Seal: "sign.as_seal"}
+	methodLabelKeys = map[signing.Method]string{
+		signing.Token:       "sign.with_token",
+		signing.KeyFile:     "sign.with_file",
+		signing.SignService: "sign.with_service",
+	}
+	roleTextKeys = map[official.SignerRole]string{
+		official.SecretarySigner: "sign.as_secretary",
+		official.ChairSigner:     "sign.as_chair",
+		official.Seal:            "sign.as_seal",
+	}
 )
 
 // textFor returns one text for a signature and another for the seal.
@@ -102,10 +110,14 @@ func (v *signPage) Draw() fyne.CanvasObject {
 	sign.SetEnabled(v.canSign())
 	h := widget.PageHeader{Title: v.Title(), Actions: []fyne.CanvasObject{sign}}
 	if v.onPaper != nil && !v.state.signing {
-		h.Actions = slices.Insert(h.Actions, 0, fyne.CanvasObject(widget.NewButton(i18n.T("issuing.sign_on_paper"), widget.ButtonTinted, func() {
-			v.Shell.Pop()
-			v.onPaper()
-		})))
+		h.Actions = slices.Insert(
+			h.Actions,
+			0,
+			fyne.CanvasObject(widget.NewButton(i18n.T("issuing.sign_on_paper"), widget.ButtonTinted, func() {
+				v.Shell.Pop()
+				v.onPaper()
+			})),
+		)
 	}
 	return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
 }
@@ -144,8 +156,12 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 		all = append([]signing.Certificate{chosen}, all...)
 	}
 	for _, c := range all {
-		card := widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound, IsCurrent: isChosen(c)}, Title: c.Subject, Selected: isChosen(c),
-			Subtitle: i18n.T("sign.certificate", c.Issuer, datefmt.Date(c.NotAfter.Local()))}
+		card := widget.CardData{
+			Badge:    widget.Badge{Icon: icons.KeyRound, IsCurrent: isChosen(c)},
+			Title:    c.Subject,
+			Selected: isChosen(c),
+			Subtitle: i18n.T("sign.certificate", c.Issuer, datefmt.Date(c.NotAfter.Local())),
+		}
 		objects = append(objects, widget.NewCard(card, func() {
 			v.change(func() {
 				v.state.choice.Certificate = c
@@ -159,7 +175,12 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 	case !v.state.searching && !slices.ContainsFunc(v.state.certificates, isChosen) && (chosen.Fingerprint != "" || len(all) == 0):
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("sign.no_token"), i18n.T("sign.search"), v.findCertificates))
 	case !v.state.searching && chosen.Fingerprint == "":
-		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("sign.choose_certificate"), i18n.T("sign.search"), func() { v.selectMethod(signing.Token) }))
+		objects = append(objects, widget.NewBanner(
+			widget.BannerInfo,
+			i18n.T("sign.choose_certificate"),
+			i18n.T("sign.search"),
+			func() { v.selectMethod(signing.Token) },
+		))
 	}
 	return objects
 }
@@ -186,7 +207,12 @@ func (v *signPage) buildImage() fyne.CanvasObject {
 		remove := func() { v.change(func() { v.state.choice.Image = nil }) }
 		buttons = append(buttons, widget.NewButton(i18n.T("common.remove"), widget.ButtonTinted, remove).WithIcon(icons.Trash2))
 	}
-	return widget.Column(theme.Gap, widget.NewText(v.textFor("sign.image", "sign.seal_image"), widget.StyleStrong), preview, widget.NewWrappingRow(theme.Gap, buttons...))
+	return widget.Column(
+		theme.Gap,
+		widget.NewText(v.textFor("sign.image", "sign.seal_image"), widget.StyleStrong),
+		preview,
+		widget.NewWrappingRow(theme.Gap, buttons...),
+	)
 }
 
 // change applies a change of the state, redraws the page and focuses the PIN field. It does nothing once the page is
@@ -279,7 +305,10 @@ func (v *signPage) showProblem(err error) {
 
 func (v *signPage) canSign() bool {
 	c := v.state.choice
-	return !v.state.signing && (c.Method == signing.SignService || c.Method == signing.Token && c.Certificate.Fingerprint != "" || c.Method == signing.KeyFile && c.FilePath != "")
+	return !v.state.signing &&
+		(c.Method == signing.SignService ||
+			c.Method == signing.Token && c.Certificate.Fingerprint != "" ||
+			c.Method == signing.KeyFile && c.FilePath != "")
 }
 
 func (v *signPage) sign() {

@@ -25,10 +25,20 @@ import (
 )
 
 var (
-	expiry            = time.Date(2029, 6, 15, 12, 0, 0, 0, time.UTC)
-	chairCertificate  = signing.Certificate{Fingerprint: "hung", Subject: "Nguyễn Văn Hùng", Issuer: "CA phục vụ các cơ quan Nhà nước", NotAfter: expiry}
-	officeCertificate = signing.Certificate{Fingerprint: "office", Subject: "Ủy ban nhân dân xã Tân Minh", Issuer: "CA phục vụ các cơ quan Nhà nước", NotAfter: expiry}
-	desktopSize       = fyne.NewSize(1024, 768)
+	expiry           = time.Date(2029, 6, 15, 12, 0, 0, 0, time.UTC)
+	chairCertificate = signing.Certificate{
+		Fingerprint: "hung",
+		Subject:     "Nguyễn Văn Hùng",
+		Issuer:      "CA phục vụ các cơ quan Nhà nước",
+		NotAfter:    expiry,
+	}
+	officeCertificate = signing.Certificate{
+		Fingerprint: "office",
+		Subject:     "Ủy ban nhân dân xã Tân Minh",
+		Issuer:      "CA phục vụ các cơ quan Nhà nước",
+		NotAfter:    expiry,
+	}
+	desktopSize = fyne.NewSize(1024, 768)
 )
 
 func desktop(remembered signing.Choice, plugged ...signing.Certificate) func() *screentest.Fake {
@@ -53,7 +63,11 @@ var chairChoice = signing.Choice{Method: signing.Token, Certificate: chairCertif
 
 func openAs(role official.SignerRole) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		screentest.ScreensOf[*Area](s).Open(signing.Document{SigningTarget: protocol.SigningTarget{Version: 1, Hash: "abc", Role: role}}, "Biên bản", nil)
+		screentest.ScreensOf[*Area](s).Open(
+			signing.Document{SigningTarget: protocol.SigningTarget{Version: 1, Hash: "abc", Role: role}},
+			"Biên bản",
+			nil,
+		)
 		s.RunQueuedWork()
 	}
 }
@@ -93,8 +107,12 @@ func TestReturningSignerOnlyTypesThePIN(t *testing.T) {
 
 func TestFailuresAreExplainedAndClearThePIN(t *testing.T) {
 	s := start(t, desktop(chairChoice, chairCertificate))
-	for _, code := range []string{signing.CodeWrongPIN, signing.CodeLastPINTry, signing.CodePINLocked, signing.CodeNoToken, signing.CodeTokenRemoved, signing.CodeTokenFailed,
-		signing.CodeWrongPassword, signing.CodeBadKeyFile, signing.CodeSignServiceMissing, protocol.CodeCertificateExpired, protocol.CodeSigningOutdated} {
+	for _, code := range []string{
+		signing.CodeWrongPIN, signing.CodeLastPINTry, signing.CodePINLocked, signing.CodeNoToken,
+		signing.CodeTokenRemoved, signing.CodeTokenFailed,
+		signing.CodeWrongPassword, signing.CodeBadKeyFile, signing.CodeSignServiceMissing,
+		protocol.CodeCertificateExpired, protocol.CodeSigningOutdated,
+	} {
 		enterSecret(s, "1234")
 		s.ExpectCommands(`sign abc as chair with token hung, secret "1234", image true`)
 		finish(s, device.NewError(code))
@@ -114,12 +132,15 @@ func TestOnlyAnUnambiguousCertificateIsSelected(t *testing.T) {
 		fake func() *screentest.Fake
 		want []any
 	}{
-		"one token":            {desktop(signing.Choice{}, chairCertificate), signsWithOwn},
-		"two tokens":           {desktop(signing.Choice{}, officeCertificate, chairCertificate), signsWithOwn},
-		"renewed certificate":  {desktop(signing.Choice{}, expired, chairCertificate), signsWithOwn},
-		"two with the name":    {desktop(signing.Choice{}, chairCertificate, namesake), nil},
-		"none with the name":   {desktop(signing.Choice{}, officeCertificate), nil},
-		"only another's token": {desktop(chairChoice, officeCertificate), []any{`sign abc as chair with token hung, secret "1", image true`}},
+		"one token":           {desktop(signing.Choice{}, chairCertificate), signsWithOwn},
+		"two tokens":          {desktop(signing.Choice{}, officeCertificate, chairCertificate), signsWithOwn},
+		"renewed certificate": {desktop(signing.Choice{}, expired, chairCertificate), signsWithOwn},
+		"two with the name":   {desktop(signing.Choice{}, chairCertificate, namesake), nil},
+		"none with the name":  {desktop(signing.Choice{}, officeCertificate), nil},
+		"only another's token": {
+			desktop(chairChoice, officeCertificate),
+			[]any{`sign abc as chair with token hung, secret "1", image true`},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := start(t, c.fake)
@@ -171,8 +192,20 @@ func screenCases() []screentest.Case {
 		{"sign-token", desktop(chairChoice, chairCertificate), screentest.VietnameseOptions(1), desktopSize, openAs(official.ChairSigner)},
 		{"bindings-phone", withBindings, screentest.VietnameseOptions(1), screentest.PhoneSize, openBindings},
 		{"sign-no-token", desktop(signing.Choice{}), screentest.VietnameseOptions(1), desktopSize, openAs(official.SecretarySigner)},
-		{"seal-wrong-pin-en", desktop(sealChoice, chairCertificate, officeCertificate), screentest.EnglishOptions(theme.Dark), desktopSize, wrongPIN},
-		{"sign-file-200", desktop(signing.Choice{Method: signing.KeyFile, FilePath: "/keys/hung.p12"}), largeText, desktopSize, openAs(official.ChairSigner)},
+		{
+			"seal-wrong-pin-en",
+			desktop(sealChoice, chairCertificate, officeCertificate),
+			screentest.EnglishOptions(theme.Dark),
+			desktopSize,
+			wrongPIN,
+		},
+		{
+			"sign-file-200",
+			desktop(signing.Choice{Method: signing.KeyFile, FilePath: "/keys/hung.p12"}),
+			largeText,
+			desktopSize,
+			openAs(official.ChairSigner),
+		},
 		{"sign-service-phone", browser, screentest.VietnameseOptions(1), screentest.PhoneSize, openAs(official.ChairSigner)},
 	}
 }
@@ -180,10 +213,18 @@ func screenCases() []screentest.Case {
 func withBindings() *screentest.Fake {
 	f := desktop(chairChoice, chairCertificate)()
 	f.Bindings.Bindings = []protocol.Binding{
-		{Certificate: roster.Certificate{Fingerprint: "5e01", Subject: "Nguyễn Văn Hưng", Person: "hung", Day: "2026-11-02"},
-			HolderName: "Nguyễn Văn Hùng", ByName: "Nguyễn Văn Hùng", Proposed: true, Own: true},
-		{Certificate: roster.Certificate{Fingerprint: "a7c2", Subject: "UBND xã", Unit: "committee", Day: "2026-07-01"},
-			HolderName: "UBND xã Tân Minh", ByName: "Trần Thu Vân"},
+		{
+			Certificate: roster.Certificate{Fingerprint: "5e01", Subject: "Nguyễn Văn Hưng", Person: "hung", Day: "2026-11-02"},
+			HolderName:  "Nguyễn Văn Hùng",
+			ByName:      "Nguyễn Văn Hùng",
+			Proposed:    true,
+			Own:         true,
+		},
+		{
+			Certificate: roster.Certificate{Fingerprint: "a7c2", Subject: "UBND xã", Unit: "committee", Day: "2026-07-01"},
+			HolderName:  "UBND xã Tân Minh",
+			ByName:      "Trần Thu Vân",
+		},
 	}
 	return f
 }

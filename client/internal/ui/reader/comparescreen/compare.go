@@ -34,8 +34,12 @@ type comparePage struct {
 
 // newComparePage compares the version at position with the previous one, starting at its page.
 func newComparePage(a *Area, meetingID string, position agenda.Position) *comparePage {
-	c := &comparePage{meetingID: meetingID, item: position.Item, documentID: position.Place.Document,
-		pagePairs: []pagePair{{0, max(position.Place.Page, 1)}}}
+	c := &comparePage{
+		meetingID:  meetingID,
+		item:       position.Item,
+		documentID: position.Place.Document,
+		pagePairs:  []pagePair{{0, max(position.Place.Page, 1)}},
+	}
 	_, c.versions = a.Reader.Versions(meetingID, c.item, c.documentID)
 	for i, v := range c.versions {
 		if i > 0 && (i == len(c.versions)-1 || v.Number == position.Place.Version) {
@@ -43,8 +47,13 @@ func newComparePage(a *Area, meetingID string, position agenda.Position) *compar
 			break
 		}
 	}
-	c.panes = panes{area: a, title: i18n.T("compare.title"), cursors: [2]display.Cursor{versionCursor{c, 0}, versionCursor{c, 1}},
-		caption: c.versionLabel, lacksPage: func(side int) bool { return c.position(side).IsZero() }}
+	c.panes = panes{
+		area:      a,
+		title:     i18n.T("compare.title"),
+		cursors:   [2]display.Cursor{versionCursor{c, 0}, versionCursor{c, 1}},
+		caption:   c.versionLabel,
+		lacksPage: func(side int) bool { return c.position(side).IsZero() },
+	}
 	c.addReaders(meetingID, c.alignmentMenu)
 	return c
 }

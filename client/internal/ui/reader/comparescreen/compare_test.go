@@ -84,8 +84,11 @@ func TestComparePairsPagesByText(t *testing.T) {
 	s.Redraw()
 	want := func(what string, p pagePair) {
 		t.Helper()
-		if c.currentPair() != p || p.olderPage > 0 && c.readers[0].PageView().Page() != p.olderPage || p.newerPage > 0 && c.readers[1].PageView().Page() != p.newerPage {
-			t.Errorf("%s: %v, pages %d and %d, want %v", what, c.currentPair(), c.readers[0].PageView().Page(), c.readers[1].PageView().Page(), p)
+		if c.currentPair() != p ||
+			p.olderPage > 0 && c.readers[0].PageView().Page() != p.olderPage ||
+			p.newerPage > 0 && c.readers[1].PageView().Page() != p.newerPage {
+			t.Errorf("%s: %v, pages %d and %d, want %v",
+				what, c.currentPair(), c.readers[0].PageView().Page(), c.readers[1].PageView().Page(), p)
 		}
 	}
 	want("with the words", pagePair{5, 6})

@@ -84,7 +84,11 @@ func (p *panes) Draw() fyne.CanvasObject {
 		withMessages := side == 0 || !p.showsBoth() || p.lacksPage != nil && p.lacksPage(0)
 		areas[side], toolbars[side] = r.DrawParts(withMessages)
 		if p.lacksPage != nil && p.lacksPage(side) {
-			areas[side] = pane.FillScrollWithColumn(pane.NewScroll(), pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil))
+			areas[side] = pane.FillScrollWithColumn(
+				pane.NewScroll(),
+				pane.ListWidth,
+				widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil),
+			)
 		}
 		tabs[side] = p.buildTab(side)
 	}

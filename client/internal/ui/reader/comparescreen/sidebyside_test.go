@@ -33,7 +33,8 @@ func TestTwoDocumentsSideBySide(t *testing.T) {
 			first, second := p.readers[0], p.readers[1]
 			second.PageView().OnPageTurn(3)
 			if first.PageView().Page() != 6 || second.PageView().Page() != 3 || p.views[1].Position.Place.Document != other.ID {
-				t.Errorf("pages %d and %d of %v, want 6 and 3 of %s", first.PageView().Page(), second.PageView().Page(), p.views[1].Position, other.ID)
+				t.Errorf("pages %d and %d of %v, want 6 and 3 of %s",
+					first.PageView().Page(), second.PageView().Page(), p.views[1].Position, other.ID)
 			}
 			for _, problem := range uitest.LayoutProblems(s.Window.Canvas()) {
 				t.Error(problem)

@@ -60,7 +60,15 @@ type SearchPanel struct {
 // of the open document, or "" if there is none. The open function displays a hit; it also receives the hit's index
 // among all hits, or -1 for one of the user's notes.
 func New(s *shell.Shell, service Service, meetingID string, hash func() string, open func(int, reader.SearchHit)) *SearchPanel {
-	f := &SearchPanel{shell: s, service: service, meetingID: meetingID, currentDocumentHash: hash, openHit: open, MaxListedHits: hitsPageSize, CurrentHitIndex: -1}
+	f := &SearchPanel{
+		shell:               s,
+		service:             service,
+		meetingID:           meetingID,
+		currentDocumentHash: hash,
+		openHit:             open,
+		MaxListedHits:       hitsPageSize,
+		CurrentHitIndex:     -1,
+	}
 	f.QueryField = input.NewSearchField("search.hint")
 	f.Model()
 	f.SearchAllDocuments = f.View.Scope.Hash == ""
@@ -200,7 +208,14 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 			}
 			n := index
 			index++
-			rows = append(rows, widget.NewExcerptRow(strconv.Itoa(h.Position.Place.Page), h.TextBefore, h.MatchedText, h.TextAfter, n == f.CurrentHitIndex, func() { f.selectHit(n, hits) }))
+			rows = append(rows, widget.NewExcerptRow(
+				strconv.Itoa(h.Position.Place.Page),
+				h.TextBefore,
+				h.MatchedText,
+				h.TextAfter,
+				n == f.CurrentHitIndex,
+				func() { f.selectHit(n, hits) },
+			))
 		}
 		out = append(out, widget.Column(0, rows...))
 	}
@@ -248,7 +263,12 @@ func (f *SearchPanel) openOwnHit(h protocol.MeetingHit) {
 	f.shell.Window.Canvas().Unfocus()
 	switch item := meeting.ItemID(h.Item); {
 	case h.Document != "":
-		f.openHit(-1, reader.SearchHit{Position: agenda.Position{Item: item, Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}}})
+		f.openHit(-1, reader.SearchHit{
+			Position: agenda.Position{
+				Item:  item,
+				Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page},
+			},
+		})
 	case item != "":
 		f.OpenItem(f.meetingID, item)
 	}
@@ -297,7 +317,12 @@ func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 		} else if !s.AllPagesAreScans {
 			text = i18n.N("search.scanned_pages", s.ScannedPageCount, s.Title)
 		}
-		out = append(out, widget.Row(8, 1, widget.NewIcon(icons.ScanText, theme.NoticeColor, 24), widget.NewText(text, widget.StyleSecondary)))
+		out = append(out, widget.Row(
+			8,
+			1,
+			widget.NewIcon(icons.ScanText, theme.NoticeColor, 24),
+			widget.NewText(text, widget.StyleSecondary),
+		))
 	}
 	return out
 }

@@ -78,8 +78,15 @@ func searchPages(ctx context.Context, doc display.Document, v reader.View, query
 			unread.ScannedPageCount++
 		}
 		for _, m := range t.Find(query, protocol.MaxHits) {
-			hits = append(hits, reader.SearchHit{Position: at, Hash: v.DocumentHash, TextBefore: m.Before, MatchedText: m.Match,
-				TextAfter: m.After, LineRectangles: m.Boxes, IsMachineRead: m.Recognized})
+			hits = append(hits, reader.SearchHit{
+				Position:       at,
+				Hash:           v.DocumentHash,
+				TextBefore:     m.Before,
+				MatchedText:    m.Match,
+				TextAfter:      m.After,
+				LineRectangles: m.Boxes,
+				IsMachineRead:  m.Recognized,
+			})
 		}
 	}
 	out.HitCount = min(len(hits), reader.MaxSearchHits)

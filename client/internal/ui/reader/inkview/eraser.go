@@ -58,7 +58,15 @@ type eraseGesture struct {
 }
 
 func newEraseGesture(v *View, target annotations.StrokeDestination, p ink.Point, partialErase bool) *eraseGesture {
-	r := &eraseGesture{view: v, target: target, partialErase: partialErase, lastPoint: p, remainingStrokesByID: map[string]ink.Stroke{}, originalIDByFragmentID: map[string]string{}, originalStrokesByID: map[string]ink.Stroke{}}
+	r := &eraseGesture{
+		view:                   v,
+		target:                 target,
+		partialErase:           partialErase,
+		lastPoint:              p,
+		remainingStrokesByID:   map[string]ink.Stroke{},
+		originalIDByFragmentID: map[string]string{},
+		originalStrokesByID:    map[string]ink.Stroke{},
+	}
 	all := v.editableStrokes(target, !partialErase)
 	r.strokeIndex = ink.NewStrokeGridIndex(all)
 	for _, s := range all {

@@ -156,7 +156,12 @@ func notifyLaser(f func(x, y float64, hidden bool), x, y float64, hidden bool) {
 // newStroke returns an empty stroke for the current tool.
 func (v *View) newStroke() ink.Stroke {
 	tool, _ := v.inkState.Pen.Tool.InkTool()
-	s := ink.Stroke{ID: annotations.NewStrokeID(), Page: v.inkState.Target.Page, Version: v.inkState.Target.Version, Tool: tool}
+	s := ink.Stroke{
+		ID:      annotations.NewStrokeID(),
+		Page:    v.inkState.Target.Page,
+		Version: v.inkState.Target.Version,
+		Tool:    tool,
+	}
 	s.Colour, s.Width = v.inkState.Pen.Style()
 	return s
 }

@@ -29,7 +29,11 @@ func (s *countingSurface) redraw(area image.Rectangle, outlinesIn func(image.Rec
 // loopPoint returns point i of lines of looped handwriting.
 func loopPoint(i int) ink.Point {
 	turn := float64(i%800) / 5
-	return ink.Point{X: 60 + 2.5*turn + 6*math.Cos(turn), Y: 60 + 40*float64(i/800) + 9*math.Sin(turn), Pressure: 0.5 + 0.3*math.Sin(turn/3)}
+	return ink.Point{
+		X:        60 + 2.5*turn + 6*math.Cos(turn),
+		Y:        60 + 40*float64(i/800) + 9*math.Sin(turn),
+		Pressure: 0.5 + 0.3*math.Sin(turn/3),
+	}
 }
 
 func TestCostOfAPointDoesNotGrowWithTheStroke(t *testing.T) {

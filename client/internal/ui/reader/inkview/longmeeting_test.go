@@ -63,7 +63,11 @@ func (f *fixture) simulateRemoteStroke(n, author int) {
 	var points []ink.Point
 	for i := range pointsPerStroke {
 		u := float64(i)
-		points = append(points, ink.Point{X: 40 + float64((n*89+author*37)%400) + u*1.4, Y: 60 + float64((n*53+author*71)%700) + 6*math.Sin(u*0.8), Millis: i * 12})
+		points = append(points, ink.Point{
+			X:      40 + float64((n*89+author*37)%400) + u*1.4,
+			Y:      60 + float64((n*53+author*71)%700) + 6*math.Sin(u*0.8),
+			Millis: i * 12,
+		})
 	}
 	f.model.LiveStrokes = []session.LiveStroke{{Stroke: s, Points: points[:pointsPerStroke/2]}}
 	f.Show(f.model)
@@ -94,7 +98,8 @@ func (f *fixture) assertMemoryIsBounded(stage string) {
 		f.t.Errorf("%s: %d pictures of %d tiles", stage, n, len(f.tiles.tiles))
 	}
 	if len(f.liveLayer.Objects)+len(f.liveStrokes)+len(f.tiles.pendingRemovals) != 0 {
-		f.t.Errorf("%s: %d strokes are wet, %d known, %d drying", stage, len(f.liveLayer.Objects), len(f.liveStrokes), len(f.tiles.pendingRemovals))
+		f.t.Errorf("%s: %d strokes are wet, %d known, %d drying",
+			stage, len(f.liveLayer.Objects), len(f.liveStrokes), len(f.tiles.pendingRemovals))
 	}
 	strokes := f.model.Shared.CountOnPage(1)
 	if len(f.tiles.strokes) != strokes || len(f.tiles.rasterizer.boundsByStrokeID) > strokes {

@@ -98,6 +98,8 @@ func (g *noteGesture) end(p ink.Point) {
 		call.OnNote(g.start.X, g.start.Y)
 	case g.changed.ID != "" && call.OnErase != nil:
 		g.changed.ID = annotations.NewStrokeID()
-		call.OnErase(g.view.TargetAt(g.start.X, g.start.Y), []annotations.EraseResult{{Stroke: g.note, RemainingPieces: []ink.Stroke{g.changed}}})
+		call.OnErase(g.view.TargetAt(g.start.X, g.start.Y), []annotations.EraseResult{
+			{Stroke: g.note, RemainingPieces: []ink.Stroke{g.changed}},
+		})
 	}
 }

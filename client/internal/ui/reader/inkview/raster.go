@@ -88,7 +88,12 @@ func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.R
 	if minX > maxX {
 		return nil
 	}
-	box := image.Rect(toPixelCoordinate(minX*scale), toPixelCoordinate(minY*scale), toPixelCoordinate(maxX*scale)+1, toPixelCoordinate(maxY*scale)+1).Intersect(clip)
+	box := image.Rect(
+		toPixelCoordinate(minX*scale),
+		toPixelCoordinate(minY*scale),
+		toPixelCoordinate(maxX*scale)+1,
+		toPixelCoordinate(maxY*scale)+1,
+	).Intersect(clip)
 	if box.Empty() {
 		return nil
 	}
@@ -215,12 +220,22 @@ func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 
 // pixelBounds converts a stroke's bounding box to pixels, with a small margin.
 func pixelBounds(box ink.Box, scale float64) image.Rectangle {
-	return image.Rect(toPixelCoordinate(box.MinX*scale)-1, toPixelCoordinate(box.MinY*scale)-1, toPixelCoordinate(box.MaxX*scale)+2, toPixelCoordinate(box.MaxY*scale)+2)
+	return image.Rect(
+		toPixelCoordinate(box.MinX*scale)-1,
+		toPixelCoordinate(box.MinY*scale)-1,
+		toPixelCoordinate(box.MaxX*scale)+2,
+		toPixelCoordinate(box.MaxY*scale)+2,
+	)
 }
 
 // boxOfPixels converts pixels to a box in points.
 func boxOfPixels(r image.Rectangle, scale float64) ink.Box {
-	return ink.Box{MinX: float64(r.Min.X) / scale, MinY: float64(r.Min.Y) / scale, MaxX: float64(r.Max.X) / scale, MaxY: float64(r.Max.Y) / scale}
+	return ink.Box{
+		MinX: float64(r.Min.X) / scale,
+		MinY: float64(r.Min.Y) / scale,
+		MaxX: float64(r.Max.X) / scale,
+		MaxY: float64(r.Max.Y) / scale,
+	}
 }
 
 // boundingBox returns a box that contains the whole drawn stroke, computed from a coarse curve.

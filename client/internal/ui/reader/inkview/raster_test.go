@@ -99,7 +99,17 @@ func pageImage(r image.Rectangle) *image.RGBA {
 
 // The area covered by small strokes grows with the square of the zoom.
 func TestInkCoverageScalesWithZoom(t *testing.T) {
-	letter := newTestStroke(t, ink.Pen, 2, 0, newPoint(100, 100), newPoint(103, 97), newPoint(105, 100), newPoint(103, 103), newPoint(100, 101))
+	letter := newTestStroke(
+		t,
+		ink.Pen,
+		2,
+		0,
+		newPoint(100, 100),
+		newPoint(103, 97),
+		newPoint(105, 100),
+		newPoint(103, 103),
+		newPoint(100, 101),
+	)
 	dot := newTestStroke(t, ink.Pen, 2, 1, newPoint(120, 100))
 	for name, s := range map[string]ink.Stroke{"a letter of 2 mm": letter, "a dot": dot} {
 		var first float64
@@ -147,7 +157,12 @@ func TestInvalidStrokesAreNotDrawn(t *testing.T) {
 	img := image.NewRGBA(image.Rect(0, 0, 100, 100))
 	var tip brush
 	far := newTestStroke(t, ink.Line, 1, 1, newPoint(90_000, 90_000), newPoint(99_000, 99_000))
-	for _, s := range []ink.Stroke{{Tool: ink.Pen, Ink: "###"}, {Tool: "chainsaw", Ink: far.Ink}, {Tool: ink.Note, Ink: "?", Text: "x"}, far} {
+	for _, s := range []ink.Stroke{
+		{Tool: ink.Pen, Ink: "###"},
+		{Tool: "chainsaw", Ink: far.Ink},
+		{Tool: ink.Note, Ink: "?", Text: "x"},
+		far,
+	} {
 		tip.draw(img, 2, s, nil)
 	}
 	for i, v := range img.Pix {
@@ -177,7 +192,13 @@ func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 				close(done)
 			}
 		})
-		bk.submit(rasterJob{sequenceNumber: 1, pixelsPerPoint: scale, strokes: strokes, pageBounds: page, tiles: tilesOverlapping(page, tileSize)})
+		bk.submit(rasterJob{
+			sequenceNumber: 1,
+			pixelsPerPoint: scale,
+			strokes:        strokes,
+			pageBounds:     page,
+			tiles:          tilesOverlapping(page, tileSize),
+		})
 		<-done
 		bk.close()
 	}

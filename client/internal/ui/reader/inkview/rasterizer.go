@@ -52,7 +52,12 @@ type cachedBounds struct {
 }
 
 func newRasterizer(onTile func(tileResult)) *rasterizer {
-	b := &rasterizer{onTile: onTile, wakeSignal: make(chan struct{}, 1), quit: make(chan struct{}), boundsByStrokeID: map[string]cachedBounds{}}
+	b := &rasterizer{
+		onTile:           onTile,
+		wakeSignal:       make(chan struct{}, 1),
+		quit:             make(chan struct{}),
+		boundsByStrokeID: map[string]cachedBounds{},
+	}
 	b.wg.Go(b.run)
 	return b
 }

@@ -77,6 +77,8 @@ func (s *tileSurface) redraw(area image.Rectangle, outlinesIn func(image.Rectang
 func (s *tileSurface) remove() {
 	s.clear()
 	layer := s.view.liveLayer
-	layer.Objects = slices.DeleteFunc(slices.Clone(layer.Objects), func(o fyne.CanvasObject) bool { return o == fyne.CanvasObject(s.container) })
+	layer.Objects = slices.DeleteFunc(slices.Clone(layer.Objects), func(o fyne.CanvasObject) bool {
+		return o == fyne.CanvasObject(s.container)
+	})
 	s.view.pageView.Repaint()
 }

@@ -60,7 +60,12 @@ func wordBoxes(t protocol.PageText) [][]ink.Box {
 func enclosingBox(words []ink.Box) ink.Box {
 	box := words[0]
 	for _, w := range words {
-		box = ink.Box{MinX: min(box.MinX, w.MinX), MinY: min(box.MinY, w.MinY), MaxX: max(box.MaxX, w.MaxX), MaxY: max(box.MaxY, w.MaxY)}
+		box = ink.Box{
+			MinX: min(box.MinX, w.MinX),
+			MinY: min(box.MinY, w.MinY),
+			MaxX: max(box.MaxX, w.MaxX),
+			MaxY: max(box.MaxY, w.MaxY),
+		}
 	}
 	return box
 }
@@ -126,7 +131,13 @@ func NewTextHighlight(settings annotations.PenSettings, target annotations.Strok
 	for _, box := range lines {
 		corners = append(corners, ink.Point{X: box.MinX, Y: box.MinY}, ink.Point{X: box.MaxX, Y: box.MaxY})
 	}
-	s = ink.Stroke{ID: annotations.NewStrokeID(), Page: target.Page, Version: target.Version, Tool: ink.TextHighlight, Colour: settings.HighlighterColour}
+	s = ink.Stroke{
+		ID:      annotations.NewStrokeID(),
+		Page:    target.Page,
+		Version: target.Version,
+		Tool:    ink.TextHighlight,
+		Colour:  settings.HighlighterColour,
+	}
 	if s.Ink, err = ink.Pack(corners, false); err != nil {
 		return s, err
 	}

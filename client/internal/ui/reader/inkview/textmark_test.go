@@ -22,8 +22,16 @@ func TestHighlightEndsOnTheLineThatThePenIsLevelWith(t *testing.T) {
 		from, to ink.Point
 		want     []ink.Point
 	}{
-		"past the end of a short line": {ink.Point{X: 55, Y: 128}, ink.Point{X: 280, Y: 128}, []ink.Point{{X: 50, Y: 120}, {X: 125, Y: 136}}},
-		"in a gap of the other column": {ink.Point{X: 325, Y: 108}, ink.Point{X: 410, Y: 122}, []ink.Point{{X: 320, Y: 100}, {X: 435, Y: 116}}},
+		"past the end of a short line": {
+			ink.Point{X: 55, Y: 128},
+			ink.Point{X: 280, Y: 128},
+			[]ink.Point{{X: 50, Y: 120}, {X: 125, Y: 136}},
+		},
+		"in a gap of the other column": {
+			ink.Point{X: 325, Y: 108},
+			ink.Point{X: 410, Y: 122},
+			[]ink.Point{{X: 320, Y: 100}, {X: 435, Y: 116}},
+		},
 	} {
 		if got := snapToWords(page, c.from, c.to); !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)

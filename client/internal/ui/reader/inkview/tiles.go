@@ -49,7 +49,12 @@ type pendingLiveStrokeRemoval struct {
 }
 
 func newTileCache(holder *fyne.Container, onChanged func()) *tileCache {
-	t := &tileCache{container: holder, tiles: map[image.Point]*tile{}, onChanged: onChanged, rotateImage: func(img *image.RGBA) *image.RGBA { return img }}
+	t := &tileCache{
+		container:   holder,
+		tiles:       map[image.Point]*tile{},
+		onChanged:   onChanged,
+		rotateImage: func(img *image.RGBA) *image.RGBA { return img },
+	}
 	t.rasterizer = newRasterizer(func(b tileResult) { mainthread.Do(func() { t.onTile(b) }) })
 	return t
 }
@@ -325,7 +330,15 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 	t.latestJobSequenceNumber++
 	t.jobRunning = true
 	t.tilesOfJob = missing
-	t.rasterizer.submit(rasterJob{sequenceNumber: t.latestJobSequenceNumber, pixelsPerPoint: scale, strokes: t.strokes, page: t.page, colorMode: t.brush.colorMode, pageBounds: pageBounds, tiles: missing})
+	t.rasterizer.submit(rasterJob{
+		sequenceNumber: t.latestJobSequenceNumber,
+		pixelsPerPoint: scale,
+		strokes:        t.strokes,
+		page:           t.page,
+		colorMode:      t.brush.colorMode,
+		pageBounds:     pageBounds,
+		tiles:          missing,
+	})
 }
 
 // maxOffscreenTiles is how many tiles outside the view are cached, at 1 MB each.
@@ -351,7 +364,9 @@ func (t *tileCache) evictOffscreenTiles(inView []image.Point) {
 	slices.SortFunc(out, func(a, b image.Point) int { return far(b) - far(a) })
 	for _, at := range out[:max(len(out)-maxOffscreenTiles, 0)] {
 		if p := t.tiles[at].canvasImage; p != nil {
-			t.container.Objects = slices.DeleteFunc(t.container.Objects, func(o fyne.CanvasObject) bool { return o == fyne.CanvasObject(p) })
+			t.container.Objects = slices.DeleteFunc(t.container.Objects, func(o fyne.CanvasObject) bool {
+				return o == fyne.CanvasObject(p)
+			})
 		}
 		t.tiles[at].discard()
 		delete(t.tiles, at)

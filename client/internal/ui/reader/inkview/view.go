@@ -88,8 +88,17 @@ type View struct {
 
 // New creates the overlay for a page view that has not been drawn yet. Call Close to stop its background work.
 func New(page *pageview.PageView, callbacks Callbacks) *View {
-	v := &View{IsReadOnly: callbacks.OnStroke == nil, callbacks: callbacks, pageView: page, tileLayer: container.NewWithoutLayout(), liveLayer: container.NewWithoutLayout(),
-		erasedStrokeIDs: map[string]bool{}, liveStrokes: map[string]*liveStroke{}, savedLiveStrokes: map[string]*liveStroke{}, now: time.Now}
+	v := &View{
+		IsReadOnly:       callbacks.OnStroke == nil,
+		callbacks:        callbacks,
+		pageView:         page,
+		tileLayer:        container.NewWithoutLayout(),
+		liveLayer:        container.NewWithoutLayout(),
+		erasedStrokeIDs:  map[string]bool{},
+		liveStrokes:      map[string]*liveStroke{},
+		savedLiveStrokes: map[string]*liveStroke{},
+		now:              time.Now,
+	}
 	v.container = container.NewWithoutLayout(v.tileLayer, v.liveLayer)
 	for i := range v.indicatorLayers {
 		v.indicatorLayers[i] = container.NewWithoutLayout()
@@ -335,7 +344,10 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 		v.tiles.rotateImage = placement.Rotate
 		v.tiles.clear()
 	}
-	moved := placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation || placement.Page != v.placement.Page || placement.X != v.placement.X || placement.Y != v.placement.Y || placement.Zoom != v.placement.Zoom || placement.PixelsPerUnit != v.placement.PixelsPerUnit || placement.ViewSize != v.placement.ViewSize ||
+	moved := placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation ||
+		placement.Page != v.placement.Page || placement.X != v.placement.X || placement.Y != v.placement.Y ||
+		placement.Zoom != v.placement.Zoom || placement.PixelsPerUnit != v.placement.PixelsPerUnit ||
+		placement.ViewSize != v.placement.ViewSize ||
 		placement.Pixels != v.placement.Pixels
 	v.placement = placement
 	v.tiles.setPage(placement.Pixels)

@@ -75,8 +75,11 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	uitest.App(theme.Options{Mode: theme.Light})
 	d := &fixture{t: t, mainQueue: make(chan func(), 4096), page: pageview.NewPageView()}
 	restore := mainthread.ReplaceRunner(func(f func()) { d.mainQueue <- f })
-	d.model = annotations.InkView{Me: "me", Target: annotations.StrokeDestination{Layer: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
-		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, HighlighterWidth: 1}}
+	d.model = annotations.InkView{
+		Me:     "me",
+		Target: annotations.StrokeDestination{Layer: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
+		Pen:    annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, HighlighterWidth: 1},
+	}
 	d.View = New(d.page, Callbacks{
 		OnStroke: func(to annotations.StrokeDestination, s ink.Stroke) {
 			s.Page, s.Version = to.Page, to.Version
@@ -91,7 +94,11 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 		},
 		OnErase: func(_ annotations.StrokeDestination, all []annotations.EraseResult) {
 			for _, r := range all {
-				d.model.Private = d.model.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.RemainingPieces}, "me", time.Time{})
+				d.model.Private = d.model.Private.Apply(
+					ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.RemainingPieces},
+					"me",
+					time.Time{},
+				)
 			}
 			d.Show(d.model)
 		},
@@ -150,7 +157,15 @@ func (f *fixture) sendEvent(kind pointer.Kind, phase pointer.EventPhase, x, y fl
 	f.eventTime += 8 * time.Millisecond
 	at := f.View.placement
 	p := fyne.NewPos(at.X+float32(x)*at.Zoom, at.Y+float32(y)*at.Zoom)
-	f.View.HandlePointer(pointer.Event{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Pressure: pointer.DefaultPressure, Time: f.eventTime})
+	f.View.HandlePointer(pointer.Event{
+		ID:       1,
+		Kind:     kind,
+		Phase:    phase,
+		X:        p.X,
+		Y:        p.Y,
+		Pressure: pointer.DefaultPressure,
+		Time:     f.eventTime,
+	})
 }
 
 // draw drags the pointer through the given page points.
@@ -256,9 +271,18 @@ func TestLiveStrokeIsShown(t *testing.T) {
 		d.sendEvent(pointer.KindMouse, phase, p[0], p[1])
 	}
 	d.model.LiveStrokes = []session.LiveStroke{
-		{Stroke: ink.Stroke{ID: "o1", Page: 1, Version: 1, Tool: ink.Pen, Colour: 1, Width: 2}, Points: []ink.Point{newPoint(100, 300), newPoint(150, 260), newPoint(200, 300), newPoint(250, 280)}},
-		{Stroke: ink.Stroke{ID: "o2", Page: 1, Version: 1, Tool: ink.Highlighter, Width: 1}, Points: []ink.Point{newPoint(90, 224), newPoint(400, 224)}},
-		{Stroke: ink.Stroke{ID: "o3", Page: 2, Version: 1, Tool: ink.Pen, Width: 1}, Points: []ink.Point{newPoint(0, 0), newPoint(400, 400)}},
+		{
+			Stroke: ink.Stroke{ID: "o1", Page: 1, Version: 1, Tool: ink.Pen, Colour: 1, Width: 2},
+			Points: []ink.Point{newPoint(100, 300), newPoint(150, 260), newPoint(200, 300), newPoint(250, 280)},
+		},
+		{
+			Stroke: ink.Stroke{ID: "o2", Page: 1, Version: 1, Tool: ink.Highlighter, Width: 1},
+			Points: []ink.Point{newPoint(90, 224), newPoint(400, 224)},
+		},
+		{
+			Stroke: ink.Stroke{ID: "o3", Page: 2, Version: 1, Tool: ink.Pen, Width: 1},
+			Points: []ink.Point{newPoint(0, 0), newPoint(400, 400)},
+		},
 	}
 	d.model.Laser = &session.LaserPointer{X: 450, Y: 200, UpdatedAt: d.now()}
 	fixed := d.now()
@@ -289,7 +313,15 @@ func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	send := func(id int, phase pointer.EventPhase, x, y float32) []pointer.Event {
 		d.eventTime += 20 * time.Millisecond
-		return d.View.HandlePointer(pointer.Event{ID: id, Kind: pointer.KindFinger, Phase: phase, X: x, Y: y, Pressure: pointer.DefaultPressure, Time: d.eventTime})
+		return d.View.HandlePointer(pointer.Event{
+			ID:       id,
+			Kind:     pointer.KindFinger,
+			Phase:    phase,
+			X:        x,
+			Y:        y,
+			Pressure: pointer.DefaultPressure,
+			Time:     d.eventTime,
+		})
 	}
 	send(1, pointer.Down, 100, 100)
 	send(1, pointer.Move, 103, 100)

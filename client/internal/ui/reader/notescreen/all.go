@@ -138,7 +138,12 @@ func (v *allPage) buildMeeting(m protocol.MeetingNotes) fyne.CanvasObject {
 		}
 		return widget.WithPadding(0, 6, widget.Column(theme.Gap, widget.NewText(title, widget.StyleHeading), body))
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.NotebookPen}, Title: title, Subtitle: preview(m.Text), ShowChevron: true}
+	data := widget.CardData{
+		Badge:       widget.Badge{Icon: icons.NotebookPen},
+		Title:       title,
+		Subtitle:    preview(m.Text),
+		ShowChevron: true,
+	}
 	if m.Pages > 0 {
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.N("agenda.pages", m.Pages), widget.ChipNeutral)}
 	}

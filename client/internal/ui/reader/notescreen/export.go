@@ -98,7 +98,13 @@ func exportSummary(progress annotations.DownloadProgress) string {
 	if len(failed) > limit {
 		failed = append(failed[:limit:limit], "…")
 	}
-	return i18n.T("ink.taken_some", progress.SavedCount(), progress.TotalCount, strings.Join(failed, "; "), i18n.Refusal(progress.ErrorCode))
+	return i18n.T(
+		"ink.taken_some",
+		progress.SavedCount(),
+		progress.TotalCount,
+		strings.Join(failed, "; "),
+		i18n.Refusal(progress.ErrorCode),
+	)
 }
 
 // exportFolder is a local folder that receives exported files.

@@ -40,7 +40,13 @@ func TestExportAll(t *testing.T) {
 	if !s.ShowsText(i18n.T("ink.taking_all", 2, 3)) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.taking_all", 2, 3))
 	}
-	f.OnExportProgress(annotations.DownloadProgress{TotalCount: 3, AttemptedCount: 3, FailedTitles: []string{"Phụ lục 1"}, ErrorCode: "network", Finished: true})
+	f.OnExportProgress(annotations.DownloadProgress{
+		TotalCount:     3,
+		AttemptedCount: 3,
+		FailedTitles:   []string{"Phụ lục 1"},
+		ErrorCode:      "network",
+		Finished:       true,
+	})
 	s.RunQueuedWork()
 	if !s.ShowsText(i18n.T("ink.take_all")) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.take_all"))
@@ -94,7 +100,12 @@ func TestExportSummary(t *testing.T) {
 	if got := exportSummary(annotations.DownloadProgress{ErrorCode: "not_found", Finished: true}); got != i18n.Refusal("not_found") {
 		t.Error(got)
 	}
-	many := exportSummary(annotations.DownloadProgress{TotalCount: 9, AttemptedCount: 9, FailedTitles: []string{"a", "b", "c", "d", "e"}, ErrorCode: "network"})
+	many := exportSummary(annotations.DownloadProgress{
+		TotalCount:     9,
+		AttemptedCount: 9,
+		FailedTitles:   []string{"a", "b", "c", "d", "e"},
+		ErrorCode:      "network",
+	})
 	if !strings.Contains(many, "a; b; c; …") || strings.Contains(many, "d;") {
 		t.Error(many)
 	}

@@ -40,7 +40,13 @@ type list struct {
 }
 
 func newList(a *Area, meetingID string, pictures *pictureLoader) *list {
-	return &list{Area: a, meetingID: meetingID, pictures: pictures, content: pane.NewComponent(), maxPages: pagesPerStep}
+	return &list{
+		Area:      a,
+		meetingID: meetingID,
+		pictures:  pictures,
+		content:   pane.NewComponent(),
+		maxPages:  pagesPerStep,
+	}
 }
 
 // load updates the list and returns its model. It drops what it holds of pages that have left the summary.

@@ -40,8 +40,12 @@ func (a *Area) EditSpeakingNote(meetingID string, item meeting.ItemID) {
 		a.Shell.ScheduleUpdate()
 		return true
 	}
-	a.Shell.ShowForm(shell.FormDialog{Title: i18n.T("summary.speaking"), SubmitLabel: i18n.T("common.save"), Submit: submit,
-		Objects: []fyne.CanvasObject{widget.NewText(note.ItemTitle, widget.Style{MaxLines: 2}), field}})
+	a.Shell.ShowForm(shell.FormDialog{
+		Title:       i18n.T("summary.speaking"),
+		SubmitLabel: i18n.T("common.save"),
+		Submit:      submit,
+		Objects:     []fyne.CanvasObject{widget.NewText(note.ItemTitle, widget.Style{MaxLines: 2}), field},
+	})
 }
 
 // SpeakingNoteSection returns the row of an agenda item that leads to its speaking note.
@@ -76,8 +80,11 @@ func (l *list) chooseItemToSpeakOn() {
 		if item.ID == official.RouteItem {
 			continue
 		}
-		menu = append(menu, widget.MenuItem{Icon: icons.Pencil, Label: display.Truncate(itemHeading(item), 80),
-			Run: func() { l.EditSpeakingNote(l.meetingID, item.ID) }})
+		menu = append(menu, widget.MenuItem{
+			Icon:  icons.Pencil,
+			Label: display.Truncate(itemHeading(item), 80),
+			Run:   func() { l.EditSpeakingNote(l.meetingID, item.ID) },
+		})
 	}
 	widget.ShowMenu(l.Shell.Window.Canvas(), menu...)
 }

@@ -52,8 +52,13 @@ func sampleFake() *screentest.Fake {
 	old.IsBookmarked = true
 	old.IsOnOldVersion = true
 	pages := []notesummary.Page{notedPage(2, stroke("mark", ink.TextHighlight, 85, 400, 200, 414), note, scribble), old}
-	f.NoteSummary = annotations.Summary{IsLoaded: true, OffersSpeakingNotes: true, Items: []notesummary.Item{{ID: "i2", Number: "2",
-		Title: "Dự toán ngân sách năm 2027", SpeakingNote: speech, Documents: []notesummary.Document{{Title: "Tờ trình 12/TTr-STC", Pages: pages}}}}}
+	f.NoteSummary = annotations.Summary{IsLoaded: true, OffersSpeakingNotes: true, Items: []notesummary.Item{{
+		ID:           "i2",
+		Number:       "2",
+		Title:        "Dự toán ngân sách năm 2027",
+		SpeakingNote: speech,
+		Documents:    []notesummary.Document{{Title: "Tờ trình 12/TTr-STC", Pages: pages}},
+	}}}
 	f.Library.NotesByOffset = map[int]library.NoteList{0: batch(0, "Phiên họp thường kỳ tháng 11")}
 	return f
 }

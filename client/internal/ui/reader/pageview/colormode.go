@@ -95,7 +95,10 @@ func (p ColorMode) MapColor(r, g, b uint8) (uint8, uint8, uint8) {
 	case ColorModeNormal:
 		return r, g, b
 	case ColorModeSepia:
-		return multiplyColorChannels(r, sepiaBackground.R), multiplyColorChannels(g, sepiaBackground.G), multiplyColorChannels(b, sepiaBackground.B)
+		return multiplyColorChannels(
+			r,
+			sepiaBackground.R,
+		), multiplyColorChannels(g, sepiaBackground.G), multiplyColorChannels(b, sepiaBackground.B)
 	}
 	turn := 255 - int(max(r, g, b)) - int(min(r, g, b))
 	return scaleToNightModeBrightness(int(r) + turn), scaleToNightModeBrightness(int(g) + turn), scaleToNightModeBrightness(int(b) + turn)

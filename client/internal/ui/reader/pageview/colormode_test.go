@@ -76,7 +76,12 @@ func TestHighlightPositions(t *testing.T) {
 		t.Errorf("%d marks on another page", n)
 	}
 	d.SetPage(2)
-	for _, change := range []func(){func() {}, func() { d.SetFitMode(FitWidth) }, func() { d.ZoomBy(2) }, func() { d.ScrollIntoView(part) }} {
+	for _, change := range []func(){
+		func() {},
+		func() { d.SetFitMode(FitWidth) },
+		func() { d.ZoomBy(2) },
+		func() { d.ScrollIntoView(part) },
+	} {
 		change()
 		n, last := shown()
 		if n != 2 {

@@ -39,7 +39,13 @@ func (p *pageRenderer) renderOnDevice(request renderRequest) bool {
 }
 
 func (p *pageRenderer) deviceRequest(page int, size image.Point, region image.Rectangle) pdfrender.Request {
-	return pdfrender.Request{Page: page, Size: size, Region: region, QuarterTurns: int(p.rotation), Colors: p.colorMode.colorMap()}
+	return pdfrender.Request{
+		Page:         page,
+		Size:         size,
+		Region:       region,
+		QuarterTurns: int(p.rotation),
+		Colors:       p.colorMode.colorMap(),
+	}
 }
 
 func (p renderPlan) fitsOneBitmap() bool {
@@ -102,7 +108,12 @@ func (p ColorMode) colorMap() pdfrender.ColorMap {
 	case ColorModeSepia:
 		return pdfrender.ColorMap{White: sepiaBackground}
 	case ColorModeNight:
-		return pdfrender.ColorMap{InvertLightness: true, Black: nightBackground, White: color.NRGBA{R: nightWhiteLevel, G: nightWhiteLevel, B: nightWhiteLevel, A: 0xFF}}
+		return pdfrender.ColorMap{InvertLightness: true, Black: nightBackground, White: color.NRGBA{
+			R: nightWhiteLevel,
+			G: nightWhiteLevel,
+			B: nightWhiteLevel,
+			A: 0xFF,
+		}}
 	}
 	return pdfrender.ColorMap{}
 }

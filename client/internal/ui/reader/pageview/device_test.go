@@ -144,7 +144,8 @@ func TestOverlayReadsUnrotatedPartOfPage(t *testing.T) {
 			whole := pixels.Read(image.Rect(-9, -9, 999, 999))
 			part := pixels.Read(area)
 			if part.Rect != area || part.RGBAAt(20, 200) != whole.RGBAAt(20, 200) || pixels.Read(area.Add(image.Pt(999, 0))) != nil {
-				t.Errorf("%d turns: got the area %v with the pixel %v, want %v", turns, part.Rect, part.RGBAAt(20, 200), whole.RGBAAt(20, 200))
+				t.Errorf("%d turns: got the area %v with the pixel %v, want %v",
+					turns, part.Rect, part.RGBAAt(20, 200), whole.RGBAAt(20, 200))
 			}
 			if got, want := part.RGBAAt(20, 200), source.render(1, whole.Rect.Dx(), whole.Rect).RGBAAt(20, 200); onDevice && got != want {
 				t.Errorf("%d turns: pixel %v, want %v", turns, got, want)

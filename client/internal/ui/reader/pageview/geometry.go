@@ -19,11 +19,14 @@ type pageGeometry struct {
 	// These fields say how far the adjacent pages and the writing space extend on each side of the current page, in the current page's
 	// points.
 	adjacentPagesWidthLeft, adjacentPagesWidthRight, adjacentPagesHeightAbove, adjacentPagesHeightBelow float32
-	continuous                                                                                          bool            // pages are stacked vertically
-	textHorizontalRange                                                                                 horizontalRange // horizontal extent of the text, in points; zero if unknown
-	fitMode                                                                                             FitMode
-	zoom                                                                                                float32 // canvas units per point
-	offsetX, offsetY                                                                                    float32 // offset of the view's corner from the page's corner
+	// pages are stacked vertically
+	continuous bool
+	// horizontal extent of the text, in points; zero if unknown
+	textHorizontalRange horizontalRange
+	fitMode             FitMode
+	zoom                float32 // canvas units per point
+	// offset of the view's corner from the page's corner
+	offsetX, offsetY float32
 }
 
 func (g pageGeometry) valid() bool {
@@ -179,7 +182,12 @@ func (g pageGeometry) newRenderPlan(page int, scale float32) renderPlan {
 	}
 	p := renderPlan{page: page, pageWidth: max(round(g.width()*scale), 1), pageHeight: max(round(g.height()*scale), 1)}
 	all := image.Rect(0, 0, p.pageWidth, p.pageHeight)
-	view := image.Rect(floor(g.offsetX*scale), floor(g.offsetY*scale), ceil((g.offsetX+g.viewWidth)*scale), ceil((g.offsetY+g.viewHeight)*scale))
+	view := image.Rect(
+		floor(g.offsetX*scale),
+		floor(g.offsetY*scale),
+		ceil((g.offsetX+g.viewWidth)*scale),
+		ceil((g.offsetY+g.viewHeight)*scale),
+	)
 	p.region = view.Inset(-min(view.Dx(), view.Dy()) / 4).Intersect(all)
 	p.visible = view.Intersect(all)
 	if visible := view.Dx() * view.Dy(); p.pageWidth*p.pageHeight <= visible*3/2 {
@@ -190,7 +198,12 @@ func (g pageGeometry) newRenderPlan(page int, scale float32) renderPlan {
 
 // visiblePixels returns the visible part of the page in pixels.
 func (g pageGeometry) visiblePixels(scale float32) image.Rectangle {
-	return image.Rect(floor(g.offsetX*scale), floor(g.offsetY*scale), ceil((g.offsetX+g.viewWidth)*scale), ceil((g.offsetY+g.viewHeight)*scale)).
+	return image.Rect(
+		floor(g.offsetX*scale),
+		floor(g.offsetY*scale),
+		ceil((g.offsetX+g.viewWidth)*scale),
+		ceil((g.offsetY+g.viewHeight)*scale),
+	).
 		Intersect(image.Rect(0, 0, round(g.width()*scale), round(g.height()*scale)))
 }
 

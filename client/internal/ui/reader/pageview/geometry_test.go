@@ -12,8 +12,13 @@ import (
 func TestGeometryStaysInBounds(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		size := rapid.Float32Range(10, 3000)
-		g := pageGeometry{viewWidth: size.Draw(t, "vw"), viewHeight: size.Draw(t, "vh"), pageWidth: size.Draw(t, "pw"), pageHeight: size.Draw(t, "ph"),
-			margin: rapid.Float32Range(0, 24).Draw(t, "margin")}
+		g := pageGeometry{
+			viewWidth:  size.Draw(t, "vw"),
+			viewHeight: size.Draw(t, "vh"),
+			pageWidth:  size.Draw(t, "pw"),
+			pageHeight: size.Draw(t, "ph"),
+			margin:     rapid.Float32Range(0, 24).Draw(t, "margin"),
+		}
 		g.clampZoomAndOffset()
 		for range rapid.IntRange(1, 20).Draw(t, "n") {
 			d := rapid.Float32Range(-2000, 2000)

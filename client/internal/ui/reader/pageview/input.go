@@ -192,8 +192,13 @@ func (v *PageView) DragEnd() {
 // pointer.EventPhase, and pos is in view coordinates.
 func (v *PageView) ReceiveTouch(id, phase int, pos fyne.Position) {
 	v.input.handleEvents([]pointer.Event{{
-		ID: id, Kind: pointer.KindFinger, Phase: pointer.EventPhase(phase), //nolint:gosec // 0 to 2
-		X: pos.X, Y: pos.Y, Pressure: pointer.DefaultPressure, Time: v.input.now(),
+		ID:       id,
+		Kind:     pointer.KindFinger,
+		Phase:    pointer.EventPhase(phase), //nolint:gosec // 0 to 2
+		X:        pos.X,
+		Y:        pos.Y,
+		Pressure: pointer.DefaultPressure,
+		Time:     v.input.now(),
 	}})
 }
 
@@ -203,7 +208,13 @@ func (v *PageView) Scrolled(e *fyne.ScrollEvent) {
 	if d, ok := fyne.CurrentApp().Driver().(desktop.Driver); ok {
 		zoom = d.CurrentKeyModifiers()&(fyne.KeyModifierControl|fyne.KeyModifierSuper) != 0
 	}
-	v.handleWheel(pointer.WheelEvent{X: e.Position.X, Y: e.Position.Y, DX: e.Scrolled.DX, DY: e.Scrolled.DY, IsZoom: zoom})
+	v.handleWheel(pointer.WheelEvent{
+		X:      e.Position.X,
+		Y:      e.Position.Y,
+		DX:     e.Scrolled.DX,
+		DY:     e.Scrolled.DY,
+		IsZoom: zoom,
+	})
 }
 
 // Mouse wheel thresholds; distances are in canvas units.
@@ -235,7 +246,8 @@ func (v *PageView) handleWheel(w pointer.WheelEvent) {
 	}
 	v.wheelOverscroll += w.DY
 	now := time.Now()
-	if v.wheelOverscroll > -wheelDistanceForPageTurn && v.wheelOverscroll < wheelDistanceForPageTurn || now.Sub(v.lastWheelPageTurnAt) < minWheelPageTurnInterval {
+	if v.wheelOverscroll > -wheelDistanceForPageTurn && v.wheelOverscroll < wheelDistanceForPageTurn ||
+		now.Sub(v.lastWheelPageTurnAt) < minWheelPageTurnInterval {
 		return
 	}
 	step := 1

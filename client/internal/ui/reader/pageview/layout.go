@@ -373,7 +373,9 @@ func (v *PageView) saveReusableRenders() {
 
 // needsRender reports whether part of the visible area is not yet rendered at full quality.
 func (v *PageView) needsRender() bool {
-	return v.source != nil && !(v.fullResolutionRender.covers(v.geometry.newRenderPlan(v.page, v.scale()), v.geometry.visiblePixels(v.scale())) && v.fullResolutionRender.isBestQuality)
+	return v.source != nil &&
+		!(v.fullResolutionRender.covers(v.geometry.newRenderPlan(v.page, v.scale()), v.geometry.visiblePixels(v.scale())) &&
+			v.fullResolutionRender.isBestQuality)
 }
 
 // scheduleRender requests a new rendering. If immediate is false, the request waits until the user stops moving or

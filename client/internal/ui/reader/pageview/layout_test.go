@@ -76,7 +76,10 @@ func positionsWithin(a, b string, tolerance float64) bool {
 func TestTwoPageLayoutsTurnTwoPagesAtOnce(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 6, w: 600, h: 800}, fyne.NewSize(1200, 700))
 	turned := 0
-	d.OnPageTurn = func(page int) { turned = page; d.SetPage(page) }
+	d.OnPageTurn = func(page int) {
+		turned = page
+		d.SetPage(page)
+	}
 	walk := func() (out []string) {
 		d.SetPage(1)
 		for {
@@ -112,7 +115,11 @@ func TestTwoPageLayoutsTurnTwoPagesAtOnce(t *testing.T) {
 
 // If the presenter switches between two pages that are shown side by side, nothing on the followers' screens may move.
 func TestSwitchingBetweenFacingPagesMovesNothing(t *testing.T) {
-	d := newViewFixture(t, &mixedSizeSource{gradientSource: gradientSource{pages: 6}, sizes: [][2]float32{{600, 800}, {842, 595}, {300, 900}}}, fyne.NewSize(1200, 700))
+	d := newViewFixture(
+		t,
+		&mixedSizeSource{gradientSource: gradientSource{pages: 6}, sizes: [][2]float32{{600, 800}, {842, 595}, {300, 900}}},
+		fyne.NewSize(1200, 700),
+	)
 	d.SetLayout(TwoPages)
 	for range 2 {
 		for _, zoom := range []float32{1, 1.7, 2.5} {
@@ -273,7 +280,9 @@ func TestLayoutChangeReleasesAdjacentViews(t *testing.T) {
 	d.geometry.pan(0, 100)
 	d.geometryChanged(true)
 	d.runUntil("the page before is seen again", func() bool {
-		return slices.ContainsFunc(d.AdjacentPageViews(), func(l *PageView) bool { return l.page == d.page-1 && l.fullResolutionRender.img != nil })
+		return slices.ContainsFunc(d.AdjacentPageViews(), func(l *PageView) bool {
+			return l.page == d.page-1 && l.fullResolutionRender.img != nil
+		})
 	})
 }
 
@@ -310,16 +319,49 @@ func TestDrawingOnAdjacentPageTurnsToThatPageFirst(t *testing.T) {
 		turns   []int
 		strokes int
 	}{
-		{"a pen", []pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Move, there, 10), at(pen, 1, pointer.Up, there, 20)}, []int{2}, 1},
-		{"and then again", []pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Up, there, 20), at(pen, 1, pointer.Down, there, 40)}, []int{2}, 2},
-		{"two fingers", []pointer.Event{at(finger, 1, pointer.Down, there, 0), at(finger, 2, pointer.Down, there, 10), at(finger, 1, pointer.Up, there, 20),
-			at(finger, 2, pointer.Up, there, 30)}, []int{2}, 1},
-		{"the hand beside the pen", []pointer.Event{at(pen, 1, pointer.Down, here, 0), at(finger, 2, pointer.Down, there, 10), at(pen, 1, pointer.Move, here+9, 20),
-			at(finger, 2, pointer.Up, there, 30), at(pen, 1, pointer.Up, here+9, 40)}, nil, 1},
+		{
+			"a pen",
+			[]pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Move, there, 10), at(pen, 1, pointer.Up, there, 20)},
+			[]int{2},
+			1,
+		},
+		{
+			"and then again",
+			[]pointer.Event{at(pen, 1, pointer.Down, there, 0), at(pen, 1, pointer.Up, there, 20), at(pen, 1, pointer.Down, there, 40)},
+			[]int{2},
+			2,
+		},
+		{
+			"two fingers",
+			[]pointer.Event{
+				at(finger, 1, pointer.Down, there, 0),
+				at(finger, 2, pointer.Down, there, 10),
+				at(finger, 1, pointer.Up, there, 20),
+				at(finger, 2, pointer.Up, there, 30),
+			},
+			[]int{2},
+			1,
+		},
+		{
+			"the hand beside the pen",
+			[]pointer.Event{at(pen, 1, pointer.Down, here, 0), at(finger, 2, pointer.Down, there, 10), at(pen, 1, pointer.Move, here+9, 20),
+				at(finger, 2, pointer.Up, there, 30), at(pen, 1, pointer.Up, here+9, 40)},
+			nil,
+			1,
+		},
 		{"a finger once there is a pen", []pointer.Event{at(pen, 1, pointer.Down, here, 0), at(pen, 1, pointer.Up, here, 9),
 			at(finger, 2, pointer.Down, there, 900), at(finger, 2, pointer.Up, there, 950)}, nil, 1},
-		{"a second finger", []pointer.Event{at(finger, 1, pointer.Down, here, 0), at(finger, 2, pointer.Down, there, 10), at(finger, 1, pointer.Up, here, 20),
-			at(finger, 2, pointer.Up, there, 30)}, nil, 1},
+		{
+			"a second finger",
+			[]pointer.Event{
+				at(finger, 1, pointer.Down, here, 0),
+				at(finger, 2, pointer.Down, there, 10),
+				at(finger, 1, pointer.Up, here, 20),
+				at(finger, 2, pointer.Up, there, 30),
+			},
+			nil,
+			1,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			p := &fakeDrawingOverlay{}
@@ -328,7 +370,10 @@ func TestDrawingOnAdjacentPageTurnsToThatPageFirst(t *testing.T) {
 			d.overlay = p
 			d.SetLayout(TwoPages)
 			var turns []int
-			d.OnPageTurn = func(page int) { turns = append(turns, page); d.SetPage(page) }
+			d.OnPageTurn = func(page int) {
+				turns = append(turns, page)
+				d.SetPage(page)
+			}
 			d.input.handleEvents(c.events)
 			if !slices.Equal(turns, c.turns) || p.strokeCount != c.strokes || p.IsWriting() && len(c.events) != 3 {
 				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokeCount, p.IsWriting())

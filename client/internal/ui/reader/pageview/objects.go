@@ -22,15 +22,22 @@ func (v *PageView) buildObjects() {
 	p.preview.ScaleMode = previewScaleMode()
 	p.loadingText = widget.NewText(i18n.T("reader.loading"), widget.StyleSecondary.Centered().Colored(theme.TextOnPage))
 	retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, v.Retry).WithIcon(icons.RefreshCw)
-	p.errorPanel = container.NewStack(widget.NewPanel(widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.T("reader.failed_help"), retry)))
+	p.errorPanel = container.NewStack(widget.NewPanel(widget.EmptyState(
+		icons.CloudOff,
+		i18n.T("reader.failed"),
+		i18n.T("reader.failed_help"),
+		retry,
+	)))
 	p.highlights = container.NewWithoutLayout()
 	p.writingSpace = container.NewWithoutLayout()
 	p.adjacentViews = newAdjacentViewLayer()
 	p.selection = container.NewWithoutLayout()
 	p.links = container.NewWithoutLayout()
 	p.border = [4]*canvas.Rectangle{render.NewRect(), render.NewRect(), render.NewRect(), render.NewRect()}
-	p.container = container.NewWithoutLayout(p.adjacentViews, p.writingSpace, p.background, p.border[0], p.border[1], p.border[2], p.border[3],
-		p.loadingText, p.preview, p.fullResolutionImage, p.links, p.highlights, p.selection)
+	p.container = container.NewWithoutLayout(
+		p.adjacentViews, p.writingSpace, p.background, p.border[0], p.border[1], p.border[2], p.border[3],
+		p.loadingText, p.preview, p.fullResolutionImage, p.links, p.highlights, p.selection,
+	)
 	if v.overlay != nil {
 		p.container.Add(v.overlay.Object())
 	}

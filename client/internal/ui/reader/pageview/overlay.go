@@ -69,7 +69,18 @@ func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
 		return Placement{ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
 	}
 	w, h := v.unrotatedSize()
-	p := Placement{ColorMode: v.colorMode, Page: v.page, X: x, Y: y, Zoom: v.geometry.zoom, W: w, H: h, Rotation: int(v.rotation), ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
+	p := Placement{
+		ColorMode:     v.colorMode,
+		Page:          v.page,
+		X:             x,
+		Y:             y,
+		Zoom:          v.geometry.zoom,
+		W:             w,
+		H:             h,
+		Rotation:      int(v.rotation),
+		ViewSize:      fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight),
+		PixelsPerUnit: scale,
+	}
 	p.RenderPause = renderPause(v.isPinching)
 	p.HasMargin = v.geometry.noteMarginRatio > 0
 	p.BlankPages = int(v.geometry.blankPages)

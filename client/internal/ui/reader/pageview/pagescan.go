@@ -18,7 +18,11 @@ func textColumnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) 
 	}
 	b := img.Bounds()
 	w, h := b.Dx(), b.Dy()
-	ink := nonBlankPixelColumns(img, max(int((y-textColumnScanHeightFraction)*float32(h)), 0), min(int((y+textColumnScanHeightFraction)*float32(h)), h))
+	ink := nonBlankPixelColumns(
+		img,
+		max(int((y-textColumnScanHeightFraction)*float32(h)), 0),
+		min(int((y+textColumnScanHeightFraction)*float32(h)), h),
+	)
 	at := min(max(int(x*float32(w)), 0), w-1)
 	gap := max(int(minGapBetweenTextColumns*float32(w)), 2)
 	from := findColumnEdge(ink, at, -1, gap)

@@ -319,7 +319,9 @@ func (v *PageView) requestRender() {
 	v.requestedScale = scale
 	o := renderRequest{current: v.geometry.newRenderPlan(v.page, scale)}
 	o.hasCurrentBitmap = v.fullResolutionRender.bitmap != nil && v.fullResolutionRender.covers(o.current, o.current.visible)
-	o.hasCurrentImage = v.fullResolutionRender.img != nil && v.fullResolutionRender.isBestQuality && v.fullResolutionRender.covers(o.current, o.current.region)
+	o.hasCurrentImage = v.fullResolutionRender.img != nil &&
+		v.fullResolutionRender.isBestQuality &&
+		v.fullResolutionRender.covers(o.current, o.current.region)
 	for _, n := range []int{v.page + 1, v.page - 1} {
 		if n < 1 || n > v.source.Pages() || v.parent != nil || v.layout != OnePage {
 			continue

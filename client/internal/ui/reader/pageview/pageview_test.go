@@ -135,7 +135,9 @@ func (f *viewFixture) runUntil(description string, done func() bool) {
 
 func (f *viewFixture) isFullyRendered() bool {
 	s := f.PageView.fullResolutionRender
-	return s.isBestQuality && s.covers(f.geometry.newRenderPlan(f.page, f.scale()), f.geometry.visiblePixels(f.scale())) && !f.objects.fullResolutionImage.Hidden
+	return s.isBestQuality &&
+		s.covers(f.geometry.newRenderPlan(f.page, f.scale()), f.geometry.visiblePixels(f.scale())) &&
+		!f.objects.fullResolutionImage.Hidden
 }
 
 func (f *viewFixture) areAdjacentPagesPrefetched() bool {
@@ -158,7 +160,10 @@ func (f *viewFixture) assertPixel(pos fyne.Position) {
 	w, h := f.source.PageSize(f.page)
 	want := new(gradientSource).colorAt(f.page, float64(x/w), float64(y/h))
 	r, g, b, _ := f.window.Canvas().Capture().At(int(pos.X), int(pos.Y)).RGBA()
-	near := func(a uint32, b uint8) bool { d := int(a>>8) - int(b); return d >= -4 && d <= 4 }
+	near := func(a uint32, b uint8) bool {
+		d := int(a>>8) - int(b)
+		return d >= -4 && d <= 4
+	}
 	if !near(r, want.R) || !near(g, want.G) || !near(b, want.B) {
 		f.t.Errorf("at %v of page %d: %d %d %d, want %v", pos, f.page, r>>8, g>>8, b>>8, want)
 	}
@@ -278,7 +283,10 @@ func TestCloseStopsRenderer(t *testing.T) {
 	d := newViewFixture(t, s, fyne.NewSize(700, 500))
 	painter := d.renderer
 	ended := make(chan struct{})
-	go func() { painter.close(); close(ended) }()
+	go func() {
+		painter.close()
+		close(ended)
+	}()
 	select {
 	case <-ended:
 	case <-time.After(5 * time.Second):
@@ -290,7 +298,10 @@ func TestCloseStopsRenderer(t *testing.T) {
 func TestOverscrollTurnsPage(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int
-	d.OnPageTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
+	d.OnPageTurn = func(page int) {
+		requested = append(requested, page)
+		d.SetPage(page)
+	}
 	swipe := func(by float32) {
 		for range 10 {
 			d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DY: by / 10})
@@ -315,7 +326,10 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int
 	taps, moves := 0, 0
-	d.OnPageTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
+	d.OnPageTurn = func(page int) {
+		requested = append(requested, page)
+		d.SetPage(page)
+	}
 	d.OnTapped = func() { taps++ }
 	d.OnViewportMoved = func(PageRect) { moves++ }
 	key := func(n fyne.KeyName) { d.TypedKey(&fyne.KeyEvent{Name: n}) }
@@ -358,7 +372,10 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 func TestWheelScrollsThenTurnsPage(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int
-	d.OnPageTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
+	d.OnPageTurn = func(page int) {
+		requested = append(requested, page)
+		d.SetPage(page)
+	}
 	d.SetFitMode(FitWidth)
 	for range 40 {
 		d.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -20)})

@@ -77,10 +77,26 @@ type pageRenderer struct {
 	cancel            context.CancelFunc
 }
 
-func newPageRenderer(source Source, colorMode ColorMode, rotation rotation, onRendered func(renderedPage), onFailed func(int, error)) *pageRenderer {
+func newPageRenderer(
+	source Source,
+	colorMode ColorMode,
+	rotation rotation,
+	onRendered func(renderedPage),
+	onFailed func(int, error),
+) *pageRenderer {
 	ctx, stop := context.WithCancel(context.Background())
-	p := &pageRenderer{source: source, colorMode: colorMode, rotation: rotation, deliver: onRendered, onFailed: onFailed, ctx: ctx, stop: stop,
-		done: make(chan struct{}), wakeSignal: make(chan struct{}, 1), devicePreviews: imageCache{maxBytes: devicePreviewCacheBytes}}
+	p := &pageRenderer{
+		source:         source,
+		colorMode:      colorMode,
+		rotation:       rotation,
+		deliver:        onRendered,
+		onFailed:       onFailed,
+		ctx:            ctx,
+		stop:           stop,
+		done:           make(chan struct{}),
+		wakeSignal:     make(chan struct{}, 1),
+		devicePreviews: imageCache{maxBytes: devicePreviewCacheBytes},
+	}
 	go p.run()
 	return p
 }
@@ -160,7 +176,8 @@ func (p *pageRenderer) newShouldContinueFunc(page int) func() bool {
 		from = time.Now()
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		return p.ctx.Err() == nil && (p.pendingRequest == nil || p.pendingRequest.current.page == page || p.pendingRequest.current.page == p.pageBeingRendered)
+		return p.ctx.Err() == nil &&
+			(p.pendingRequest == nil || p.pendingRequest.current.page == page || p.pendingRequest.current.page == p.pageBeingRendered)
 	}
 }
 
@@ -328,7 +345,9 @@ func bytesOfA4Image(width int) int { return 6 * width * width }
 
 func (p *pageRenderer) renderFromPaletted(plan renderPlan, width int) (renderedPage, error) {
 	dst := image.NewRGBA(image.Rectangle{Max: plan.region.Size()})
-	if !resample.ScaleRegion(p.paletted, plan.size(), plan.region, dst, plan.region.Min, func() func() bool { return p.newShouldContinueFunc(plan.page) }) {
+	if !resample.ScaleRegion(p.paletted, plan.size(), plan.region, dst, plan.region.Min, func() func() bool {
+		return p.newShouldContinueFunc(plan.page)
+	}) {
 		return renderedPage{}, context.Canceled
 	}
 	small := imageKey{page: plan.page, width: ImageWidthSmall}
@@ -337,7 +356,13 @@ func (p *pageRenderer) renderFromPaletted(plan renderPlan, width int) (renderedP
 		preview = p.paletted.Shrink(width / ImageWidthSmall)
 		p.images.put(small, preview)
 	}
-	return renderedPage{renderPlan: plan, sourceWidth: width, isBestQuality: !needsTiles(plan, width), img: dst, preview: preview}, nil
+	return renderedPage{
+		renderPlan:    plan,
+		sourceWidth:   width,
+		isBestQuality: !needsTiles(plan, width),
+		img:           dst,
+		preview:       preview,
+	}, nil
 }
 
 // errNoImage is used when a source returns neither an image nor an error.

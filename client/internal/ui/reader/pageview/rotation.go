@@ -157,7 +157,10 @@ func (v *PageView) rotateRect(p PageRect) PageRect {
 // viewRect maps a rectangle of the current page to the view.
 func (v *PageView) viewRect(p PageRect) (fyne.Position, fyne.Size) {
 	p = v.rotateRect(p)
-	return fyne.NewPos(p.X*v.geometry.zoom-v.geometry.offsetX, p.Y*v.geometry.zoom-v.geometry.offsetY), fyne.NewSize(p.W*v.geometry.zoom, p.H*v.geometry.zoom)
+	return fyne.NewPos(
+		p.X*v.geometry.zoom-v.geometry.offsetX,
+		p.Y*v.geometry.zoom-v.geometry.offsetY,
+	), fyne.NewSize(p.W*v.geometry.zoom, p.H*v.geometry.zoom)
 }
 
 func (v *PageView) unrotateRect(p PageRect) PageRect {
@@ -192,7 +195,12 @@ func (p Placement) VisiblePixels() image.Rectangle {
 	s := float64(p.Zoom * p.PixelsPerUnit)
 	x1, y1 := p.ToPage(fyne.NewPos(0, 0))
 	x2, y2 := p.ToPage(fyne.NewPos(p.ViewSize.Width, p.ViewSize.Height))
-	return image.Rect(int(math.Floor(min(x1, x2)*s)), int(math.Floor(min(y1, y2)*s)), int(math.Ceil(max(x1, x2)*s)), int(math.Ceil(max(y1, y2)*s)))
+	return image.Rect(
+		int(math.Floor(min(x1, x2)*s)),
+		int(math.Floor(min(y1, y2)*s)),
+		int(math.Ceil(max(x1, x2)*s)),
+		int(math.Ceil(max(y1, y2)*s)),
+	)
 }
 
 // Rotate returns img rotated like the page.

@@ -30,7 +30,12 @@ func TestRotationRoundTrips(t *testing.T) {
 		if bx, by := q.unrotatePoint(u, v, float32(w), float32(h)); bx != float32(x)+0.5 || by != float32(y)+0.5 {
 			t.Fatalf("%d: back at %v %v", q, bx, by)
 		}
-		plan := renderPlan{page: 1, pageWidth: out.Rect.Dx(), pageHeight: out.Rect.Dy(), region: image.Rect(int(u), int(v), int(u)+1, int(v)+1)}
+		plan := renderPlan{
+			page:       1,
+			pageWidth:  out.Rect.Dx(),
+			pageHeight: out.Rect.Dy(),
+			region:     image.Rect(int(u), int(v), int(u)+1, int(v)+1),
+		}
 		plain := q.unrotatePlan(plan)
 		if plain.pageWidth != w || plain.pageHeight != h || plain.region != image.Rect(x, y, x+1, y+1) {
 			t.Fatalf("%d: %v is of the page %v, want %d %d", q, plan, plain, x, y)
@@ -162,9 +167,19 @@ func TestExtremePageSizes(t *testing.T) {
 		"10 mm x 5 m": {10 * mm, 5000 * mm}, "5 m x 10 mm": {5000 * mm, 10 * mm},
 	} {
 		for _, layout := range []PageLayout{OnePage, TwoPages, Continuous} {
-			d := newViewFixture(t, &mixedSizeSource{gradientSource: gradientSource{pages: 3}, sizes: [][2]float32{size}}, fyne.NewSize(1280, 800))
+			d := newViewFixture(
+				t,
+				&mixedSizeSource{gradientSource: gradientSource{pages: 3}, sizes: [][2]float32{size}},
+				fyne.NewSize(1280, 800),
+			)
 			d.SetLayout(layout)
-			for _, do := range []func(){func() { d.SetFitMode(FitPage) }, func() { d.SetFitMode(FitWidth) }, func() { d.ZoomBy(1000) }, func() { d.ZoomBy(0.0001) }, func() { d.ZoomBy(40) }} {
+			for _, do := range []func(){
+				func() { d.SetFitMode(FitPage) },
+				func() { d.SetFitMode(FitWidth) },
+				func() { d.ZoomBy(1000) },
+				func() { d.ZoomBy(0.0001) },
+				func() { d.ZoomBy(40) },
+			} {
 				do()
 				seen := d.VisibleRect()
 				plan := d.geometry.newRenderPlan(1, 2)
@@ -179,7 +194,8 @@ func TestExtremePageSizes(t *testing.T) {
 				}
 			}
 			d.geometry.pan(-1e9, -1e9) // the offset is clamped
-			if d.geometry.offsetX > d.geometry.facingPagesWidth() || d.geometry.offsetY > d.geometry.height()+d.geometry.adjacentPagesHeightBelow*d.geometry.zoom {
+			if d.geometry.offsetX > d.geometry.facingPagesWidth() ||
+				d.geometry.offsetY > d.geometry.height()+d.geometry.adjacentPagesHeightBelow*d.geometry.zoom {
 				t.Errorf("%s: pushed out to %v %v", name, d.geometry.offsetX, d.geometry.offsetY)
 			}
 		}

@@ -61,7 +61,12 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 		resample.ScaleRegion(resample.ImageRows{Image: page}, plan.size(), plan.region, whole, image.Point{}, neverCancel)
 		x := rapid.IntRange(0, plan.pageWidth-1).Draw(t, "x")
 		y := rapid.IntRange(0, plan.pageHeight-1).Draw(t, "y")
-		part := image.Rect(x, y, rapid.IntRange(x+1, plan.pageWidth).Draw(t, "right"), rapid.IntRange(y+1, plan.pageHeight).Draw(t, "bottom"))
+		part := image.Rect(
+			x,
+			y,
+			rapid.IntRange(x+1, plan.pageWidth).Draw(t, "right"),
+			rapid.IntRange(y+1, plan.pageHeight).Draw(t, "bottom"),
+		)
 		need := tiledRowSource{w: tiles.w, h: tiles.h, tiles: map[image.Point]*resample.Tile{}}
 		g := need.tilesFor(plan, part)
 		for at, tile := range tiles.tiles {

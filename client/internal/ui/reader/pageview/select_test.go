@@ -21,7 +21,10 @@ func newSelectionFixture(t *testing.T) *selectionFixture {
 	var words []PageWord
 	for line := range 3 {
 		for i := range 4 {
-			words = append(words, PageWord{Rect: PageRect{X: 100 + float32(i)*100, Y: 100 + float32(line)*100, W: 80, H: 20}, LineIndex: line})
+			words = append(words, PageWord{
+				Rect:      PageRect{X: 100 + float32(i)*100, Y: 100 + float32(line)*100, W: 80, H: 20},
+				LineIndex: line,
+			})
 		}
 	}
 	h.SetWords(1, words)

@@ -49,7 +49,14 @@ func TestFitTextKeepsMarginContent(t *testing.T) {
 }
 
 func TestShortLineIsNotEnlargedOutOfView(t *testing.T) {
-	g := pageGeometry{viewWidth: 1366, viewHeight: 700, pageWidth: 595, pageHeight: 842, fitMode: FitText, textHorizontalRange: horizontalRange{70, 150}}
+	g := pageGeometry{
+		viewWidth:           1366,
+		viewHeight:          700,
+		pageWidth:           595,
+		pageHeight:          842,
+		fitMode:             FitText,
+		textHorizontalRange: horizontalRange{70, 150},
+	}
 	const firstLineEnds = 130 // points below the top of the page
 	if zoom := g.textFitZoom(); zoom*firstLineEnds > g.viewHeight {
 		t.Errorf("at a zoom of %v the view shows only the margin", zoom)

@@ -69,7 +69,12 @@ type tileJob struct {
 
 func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 	pw, ph := p.source.PageSize(plan.page)
-	j := &tileJob{renderer: p, plan: plan, source: tiledRowSource{w: width, h: max(round(float32(width)*ph/pw), 1), colorMode: p.colorMode, tiles: map[image.Point]*resample.Tile{}}}
+	j := &tileJob{renderer: p, plan: plan, source: tiledRowSource{
+		w:         width,
+		h:         max(round(float32(width)*ph/pw), 1),
+		colorMode: p.colorMode,
+		tiles:     map[image.Point]*resample.Tile{},
+	}}
 	if g := j.source.tilesFor(plan, plan.region); g.Dx()*g.Dy() > maxTiles && !plan.visible.Empty() {
 		j.plan.region = plan.visible
 	}
@@ -280,7 +285,14 @@ func (j *tileJob) showProgress(newTiles []image.Point) {
 // renderTile renders the area of one tile. It returns false if another page has been requested.
 func (j *tileJob) renderTile(source resample.Source, tileCoord image.Point) bool {
 	for _, part := range j.pendingRegions {
-		if !resample.ScaleRegion(source, j.plan.size(), j.source.tileBounds(j.plan, tileCoord).Intersect(part), j.dst, j.plan.region.Min, j.newShouldContinueFunc) {
+		if !resample.ScaleRegion(
+			source,
+			j.plan.size(),
+			j.source.tileBounds(j.plan, tileCoord).Intersect(part),
+			j.dst,
+			j.plan.region.Min,
+			j.newShouldContinueFunc,
+		) {
 			return false
 		}
 	}

@@ -121,8 +121,14 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		side := rapid.Float32Range(28, 14400)
 		l := &stripedSource{w: side.Draw(t, "w"), h: side.Draw(t, "h")}
-		g := pageGeometry{viewWidth: rapid.Float32Range(200, 2600).Draw(t, "vw"), viewHeight: rapid.Float32Range(200, 1600).Draw(t, "vh"), pageWidth: l.w, pageHeight: l.h,
-			fitMode: FitFree, zoom: maxZoom * rapid.Float32Range(0, 1).Draw(t, "zoom")}
+		g := pageGeometry{
+			viewWidth:  rapid.Float32Range(200, 2600).Draw(t, "vw"),
+			viewHeight: rapid.Float32Range(200, 1600).Draw(t, "vh"),
+			pageWidth:  l.w,
+			pageHeight: l.h,
+			fitMode:    FitFree,
+			zoom:       maxZoom * rapid.Float32Range(0, 1).Draw(t, "zoom"),
+		}
 		g.clampZoomAndOffset()
 		density := rapid.Float32Range(1, 3).Draw(t, "density")
 		plan := g.newRenderPlan(1, density)
@@ -138,7 +144,9 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 		if got > TiledWidthLarge && isWideEnough(plan.pageWidth, got/2) {
 			t.Fatalf("tiles of %d for %d pixels", got, plan.pageWidth)
 		}
-		if float64(plan.pageWidth)/float64(l.w) <= protocol.TileDensity && finest < protocol.TileWidthFinest && got < plan.pageWidth*100/106 &&
+		if float64(plan.pageWidth)/float64(l.w) <= protocol.TileDensity &&
+			finest < protocol.TileWidthFinest &&
+			got < plan.pageWidth*100/106 &&
 			float64(finest*2)*float64(l.h)/float64(l.w) <= protocol.MaxTiledSidePixels {
 			t.Fatalf("a page of %v x %v has tiles up to %d and is %d wide", l.w, l.h, finest, plan.pageWidth)
 		}

@@ -16,7 +16,13 @@ func (v *PageView) Viewport() ViewportState {
 	if v.source == nil || !v.geometry.valid() {
 		return ViewportState{}
 	}
-	return ViewportState{Page: v.page, Fit: v.geometry.fitMode, Zoom: v.geometry.zoom, X: v.geometry.offsetX, Y: v.geometry.offsetY}
+	return ViewportState{
+		Page: v.page,
+		Fit:  v.geometry.fitMode,
+		Zoom: v.geometry.zoom,
+		X:    v.geometry.offsetX,
+		Y:    v.geometry.offsetY,
+	}
 }
 
 // RestoreViewport restores a state that Viewport returned. If the state was saved for a page other than the current

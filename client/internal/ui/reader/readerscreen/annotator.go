@@ -133,7 +133,15 @@ func (p *annotator) model() annotatorState {
 		v.OldestSourceVersion = 0
 		v.CanClear = false
 	}
-	return annotatorState{v, p.writingSpace(), p.view.FingerWrites(), r.usesPen, p.hasHiddenNotes(), p.isWritingLow(), p.view.SelectedStrokeCount()}
+	return annotatorState{
+		v,
+		p.writingSpace(),
+		p.view.FingerWrites(),
+		r.usesPen,
+		p.hasHiddenNotes(),
+		p.isWritingLow(),
+		p.view.SelectedStrokeCount(),
+	}
 }
 
 // strokeGap is the longest pause between two strokes of a word. The chair's call to the page waits that long.

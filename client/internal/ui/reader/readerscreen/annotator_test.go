@@ -35,9 +35,20 @@ func newStroke(t *testing.T, strokeID string, colour int, points ...ink.Point) i
 func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
-	f.InkView = annotations.InkView{Me: "hoa", Target: annotations.StrokeDestination{Layer: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
-		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 1, Width: 1, HighlighterWidth: 1}, CanWriteSharedLayer: true, CanUseLaser: true, CanUndo: true,
-		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []annotations.StrokeAuthor{{Name: "Lê Thu Hà", StrokeCount: 1}}}
+	f.InkView = annotations.InkView{
+		Me:                  "hoa",
+		Target:              annotations.StrokeDestination{Layer: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
+		Pen:                 annotations.PenSettings{Tool: annotations.ToolPen, Colour: 1, Width: 1, HighlighterWidth: 1},
+		CanWriteSharedLayer: true,
+		CanUseLaser:         true,
+		CanUndo:             true,
+		CanOpenToAll:        true,
+		CanLock:             true,
+		CanHide:             true,
+		CanClear:            true,
+		AnnotatedPages:      []int{6},
+		Authors:             []annotations.StrokeAuthor{{Name: "Lê Thu Hà", StrokeCount: 1}},
+	}
 	var loop []ink.Point
 	for i := range 40 {
 		a := float64(i) / 6
@@ -52,7 +63,9 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 
 // withOldVersionNotes adds annotations of the previous version that could not be moved to the current one.
 func withOldVersionNotes(f *screentest.Fake) *screentest.Fake {
-	f.InkView.UnmatchedPages = []annotations.UnmatchedAnnotatedPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, StrokeCount: 2}}
+	f.InkView.UnmatchedPages = []annotations.UnmatchedAnnotatedPage{
+		{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, StrokeCount: 2},
+	}
 	return f
 }
 
@@ -105,16 +118,70 @@ func TestAnnotationScreenshots(t *testing.T) {
 		size    fyne.Size
 		then    func(*screentest.Harness)
 	}{
-		{"pen-left-hand-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, screentest.LeftHandOptions(), tablet, func(s *screentest.Harness) { write(s) }},
+		{
+			"pen-left-hand-vi",
+			func() *screentest.Fake { return fakeWithAnnotations(t) },
+			screentest.LeftHandOptions(),
+			tablet,
+			func(s *screentest.Harness) { write(s) },
+		},
 		{"pen-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) { write(s) }},
-		{"pen-shared-vi", func() *screentest.Fake { return shared(fakeWithAnnotations(t)) }, vi(1), tablet, func(s *screentest.Harness) { write(s) }},
-		{"pen-shared-en-dark", func() *screentest.Fake { return shared(fakeWithAnnotations(t)) }, en(theme.Dark), tablet, func(s *screentest.Harness) { write(s) }},
-		{"pen-vi-200", func() *screentest.Fake { return shared(fakeWithAnnotations(t)) }, vi(2), tablet, func(s *screentest.Harness) { write(s) }},
-		{"pen-vi-phone", func() *screentest.Fake { return shared(fakeWithAnnotations(t)) }, vi(1), phone, func(s *screentest.Harness) { write(s) }},
-		{"pen-tools-en-phone", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Light), phone, func(s *screentest.Harness) { write(s).annotator.showStyleMenu() }},
-		{"pen-more-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) { write(s).showToolsMenu() }},
-		{"notes-left-vi", func() *screentest.Fake { return withOldVersionNotes(fakeWithAnnotations(t)) }, vi(1), tablet, func(s *screentest.Harness) { s.OpenReader("m") }},
-		{"notes-left-vi-phone", func() *screentest.Fake { return withOldVersionNotes(fakeWithAnnotations(t)) }, vi(1), phone, func(s *screentest.Harness) { s.OpenReader("m") }},
+		{
+			"pen-shared-vi",
+			func() *screentest.Fake { return shared(fakeWithAnnotations(t)) },
+			vi(1),
+			tablet,
+			func(s *screentest.Harness) { write(s) },
+		},
+		{
+			"pen-shared-en-dark",
+			func() *screentest.Fake { return shared(fakeWithAnnotations(t)) },
+			en(theme.Dark),
+			tablet,
+			func(s *screentest.Harness) { write(s) },
+		},
+		{
+			"pen-vi-200",
+			func() *screentest.Fake { return shared(fakeWithAnnotations(t)) },
+			vi(2),
+			tablet,
+			func(s *screentest.Harness) { write(s) },
+		},
+		{
+			"pen-vi-phone",
+			func() *screentest.Fake { return shared(fakeWithAnnotations(t)) },
+			vi(1),
+			phone,
+			func(s *screentest.Harness) { write(s) },
+		},
+		{
+			"pen-tools-en-phone",
+			func() *screentest.Fake { return fakeWithAnnotations(t) },
+			en(theme.Light),
+			phone,
+			func(s *screentest.Harness) { write(s).annotator.showStyleMenu() },
+		},
+		{
+			"pen-more-vi",
+			func() *screentest.Fake { return fakeWithAnnotations(t) },
+			vi(1),
+			tablet,
+			func(s *screentest.Harness) { write(s).showToolsMenu() },
+		},
+		{
+			"notes-left-vi",
+			func() *screentest.Fake { return withOldVersionNotes(fakeWithAnnotations(t)) },
+			vi(1),
+			tablet,
+			func(s *screentest.Harness) { s.OpenReader("m") },
+		},
+		{
+			"notes-left-vi-phone",
+			func() *screentest.Fake { return withOldVersionNotes(fakeWithAnnotations(t)) },
+			vi(1),
+			phone,
+			func(s *screentest.Harness) { s.OpenReader("m") },
+		},
 		{"notes-pages-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t)
 			f.InkView.AnnotatedPages = []int{2, 3, 6}
@@ -152,7 +219,14 @@ func TestPenDrawsAndLayerSelectorStaysVisible(t *testing.T) {
 	}
 	touch := func(phase pointer.EventPhase, x, y float32, ms int) {
 		at := r.pageView.ToViewPosition(x, y)
-		r.annotator.view.HandlePointer(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, Time: time.Duration(ms) * time.Millisecond})
+		r.annotator.view.HandlePointer(pointer.Event{
+			ID:    1,
+			Kind:  pointer.KindMouse,
+			Phase: phase,
+			X:     at.X,
+			Y:     at.Y,
+			Time:  time.Duration(ms) * time.Millisecond,
+		})
 	}
 	line := func() {
 		touch(pointer.Down, 100, 300, 0)

@@ -52,7 +52,10 @@ func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
 // reuseBars updates the cached bars and returns true if nothing but the page has changed since they were built.
 func (r *Page) reuseBars() bool {
 	c := &r.cachedToolbars
-	if r.openSidePanel != noPanel || len(r.pageNumberLabel()) != c.pageNumberLength || len(c.pageTurnControls) == 0 || !reflect.DeepEqual(modelForToolbars(r.lastModel), c.model) {
+	if r.openSidePanel != noPanel ||
+		len(r.pageNumberLabel()) != c.pageNumberLength ||
+		len(c.pageTurnControls) == 0 ||
+		!reflect.DeepEqual(modelForToolbars(r.lastModel), c.model) {
 		return false
 	}
 	for _, t := range c.pageTurnControls {

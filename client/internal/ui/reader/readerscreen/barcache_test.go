@@ -33,7 +33,9 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		s.Update()
 	}
 	says := func(word string) bool {
-		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, word) })
+		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool {
+			return strings.Contains(x.Text, word)
+		})
 	}
 	leaf(6)
 	foot := r.cachedToolbars.bottom
@@ -63,9 +65,15 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		"another title": func() { f.ReaderView.Document.Title = "Tên khác" },
 		"the network":   func() { f.ReaderView.Status = agenda.Status{} },
 		"a size":        func() { s.Redraw() },
-		"a language":    func() { i18n.SetLanguage(i18n.English); s.Redraw() },
+		"a language": func() {
+			i18n.SetLanguage(i18n.English)
+			s.Redraw()
+		},
 	}
-	for _, name := range []string{"a longer number", "apart", "presenter's page while apart", "another title", "the network", "a size", "a language"} {
+	for _, name := range []string{
+		"a longer number", "apart", "presenter's page while apart", "another title", "the network", "a size",
+		"a language",
+	} {
 		top := r.cachedToolbars.top
 		bottom := r.cachedToolbars.bottom
 		changes[name]()

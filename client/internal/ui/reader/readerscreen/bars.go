@@ -37,7 +37,10 @@ func (r *Page) topBar() fyne.CanvasObject {
 	}
 	var items []widget.BarItem
 	if name := r.lastModel.SpeakerName; name != "" {
-		items = append(items, widget.BarItem{widget.NewChip(i18n.T("floor.speaker_now", name), widget.ChipNeutral).WithIcon(icons.Mic), nil})
+		items = append(items, widget.BarItem{
+			widget.NewChip(i18n.T("floor.speaker_now", name), widget.ChipNeutral).WithIcon(icons.Mic),
+			nil,
+		})
 	}
 	for _, o := range r.statusChips() {
 		items = append(items, widget.NewBarItem(o))
@@ -90,7 +93,11 @@ func (r *Page) pageActions() (items []widget.MenuItem) {
 		items = append(items, widget.MenuItem{Icon: icons.FileDiff, Label: i18n.T("reader.open_new"), Run: r.openChanges})
 	}
 	if at := pen.positionOfOldVersionNotes(); !at.IsZero() {
-		items = append(items, widget.MenuItem{Icon: icons.NotebookPen, Label: i18n.T("ink.left_on", at.Place.Version), Run: func() { r.ShowArea(at, ink.Box{}) }})
+		items = append(items, widget.MenuItem{
+			Icon:  icons.NotebookPen,
+			Label: i18n.T("ink.left_on", at.Place.Version),
+			Run:   func() { r.ShowArea(at, ink.Box{}) },
+		})
 	}
 	if pen.hasHiddenNotes() {
 		items = append(items, widget.MenuItem{Icon: icons.PanelRight, Label: i18n.T("ink.in_margin"), Run: func() { pen.setMargin(true) }})
@@ -113,7 +120,11 @@ func (r *Page) pageIndicator() fyne.CanvasObject {
 	items := r.pageActions()
 	isFull := r.toolbarLayout().hasSearch
 	if r.lastModel.ShowsSignature {
-		items = append(items, widget.MenuItem{Icon: pane.SignatureIcon(r.doc.Signatures()), Label: i18n.T("signed.title"), Run: func() { r.togglePanel(signaturesPanel) }})
+		items = append(items, widget.MenuItem{
+			Icon:  pane.SignatureIcon(r.doc.Signatures()),
+			Label: i18n.T("signed.title"),
+			Run:   func() { r.togglePanel(signaturesPanel) },
+		})
 	}
 	if r.annotator.view.FingerWrites() && !isFull {
 		items = []widget.MenuItem{{Icon: icons.Check, Label: i18n.T("ink.read"), Run: r.annotator.stopFingerWriting}}
@@ -157,7 +168,10 @@ func (r *Page) leaveReader() {
 func (r *Page) statusChips() (out []fyne.CanvasObject) {
 	v := r.readerView
 	if v.HasFollowerCounts && v.Followers.Following+v.Followers.NotFollowing > 0 {
-		out = append(out, widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral))
+		out = append(out, widget.NewChip(
+			i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing),
+			widget.ChipNeutral,
+		))
 	}
 	if v.CanTurnPageForAll {
 		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
@@ -183,7 +197,12 @@ func (r *Page) presentingChip() *widget.Chip {
 // newVersionBanner announces a newer version of the document. The presenter decides when everybody switches to it.
 func (r *Page) newVersionBanner() fyne.CanvasObject {
 	if r.readerView.CanTurnPageForAll {
-		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.Shell.ShowCommandResult(r.Reader.PresentLatestVersion(r.meetingID)) })
+		return widget.NewBanner(
+			widget.BannerNotice,
+			i18n.T("presenter.replaced"),
+			i18n.T("presenter.present_new"),
+			func() { r.Shell.ShowCommandResult(r.Reader.PresentLatestVersion(r.meetingID)) },
+		)
 	}
 	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openChanges)
 }
@@ -266,7 +285,11 @@ func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
 	long, short := r.backToPresenterLabels()
 	labels := []string{long, short}
 	if at := r.readerView.Presenting; !r.readerView.IsInPresentedDocument {
-		labels = []string{i18n.T("reader.back_to_document", display.PresentedTitle(at, maxBarTitleRunes), at.Position.Place.Page), long, short}
+		labels = []string{
+			i18n.T("reader.back_to_document", display.PresentedTitle(at, maxBarTitleRunes), at.Position.Place.Page),
+			long,
+			short,
+		}
 	}
 	var back *widget.Button
 	for _, label := range labels {
@@ -314,8 +337,15 @@ func (r *Page) withPanel(page fyne.CanvasObject) fyne.CanvasObject {
 }
 
 func (r *Page) panelHeader() fyne.CanvasObject {
-	key := map[sidePanelKind]string{pagesPanel: "reader.contents", presentPanel: "reader.presenting", morePanel: "reader.display", searchPanel: "reader.search",
-		commentsPanel: "comments.title", inkPanel: "ink.shared_title", signaturesPanel: "signed.title"}[r.openSidePanel]
+	key := map[sidePanelKind]string{
+		pagesPanel:      "reader.contents",
+		presentPanel:    "reader.presenting",
+		morePanel:       "reader.display",
+		searchPanel:     "reader.search",
+		commentsPanel:   "comments.title",
+		inkPanel:        "ink.shared_title",
+		signaturesPanel: "signed.title",
+	}[r.openSidePanel]
 	if r.isTinyWindow {
 		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, func() { r.togglePanel(noPanel) }))
 	}
@@ -364,7 +394,10 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 		out = append(out, widget.NewText(i18n.T("presenter.nobody"), widget.StyleStrong))
 	}
 	if v.HasFollowerCounts {
-		out = append(out, widget.NewText(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.StyleSecondary))
+		out = append(out, widget.NewText(
+			i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing),
+			widget.StyleSecondary,
+		))
 	}
 	if v.CanTurnPageForAll {
 		out = append(out, widget.NewText(i18n.T("presenter.wall_help"), widget.StyleSecondary))
@@ -393,11 +426,26 @@ func (r *Page) presenterButtons() (out []fyne.CanvasObject) {
 		icon icons.Name
 		do   func(string) error
 	}{
-		{v.CanPresentCurrentPage && (!v.CanTurnPageForAll || v.Presenting.Position.IsZero()), "presenter.present_page", icons.Presentation, a.Reader.PresentCurrentPage},
+		{
+			v.CanPresentCurrentPage && (!v.CanTurnPageForAll || v.Presenting.Position.IsZero()),
+			"presenter.present_page",
+			icons.Presentation,
+			a.Reader.PresentCurrentPage,
+		},
 		{v.CanTakePresenterRole && !v.Presenting.UserIsPresenter, take, icons.UserCheck, a.Chair.TakePresenterRole},
 		{v.CanReturnAllToPresenter, "presenter.bring_back", icons.CornerUpLeft, submit(meeting.RecallFollowers{Item: v.CurrentItem})},
-		{v.CanForbidReadingAhead && !v.ReadingAheadForbidden, "presenter.hold", icons.Users, submit(meeting.HoldFollowers{Item: v.CurrentItem, On: true})},
-		{v.CanForbidReadingAhead && v.ReadingAheadForbidden, "presenter.let_go", icons.Users, submit(meeting.HoldFollowers{Item: v.CurrentItem})},
+		{
+			v.CanForbidReadingAhead && !v.ReadingAheadForbidden,
+			"presenter.hold",
+			icons.Users,
+			submit(meeting.HoldFollowers{Item: v.CurrentItem, On: true}),
+		},
+		{
+			v.CanForbidReadingAhead && v.ReadingAheadForbidden,
+			"presenter.let_go",
+			icons.Users,
+			submit(meeting.HoldFollowers{Item: v.CurrentItem}),
+		},
 		{v.CanRequestPresenterRole, "presenter.ask", icons.Hand, submit(meeting.RequestPresenter{Item: v.CurrentItem})},
 		{v.CanWithdrawPresenterRequest, "presenter.drop_ask", icons.X, a.Chair.WithdrawPresenterRequest},
 	} {

@@ -140,7 +140,12 @@ func (p *changePanel) Highlights(page int) (out []pageview.Highlight) {
 			continue
 		}
 		for _, b := range c.Boxes {
-			out = append(out, pageview.Highlight{Rect: display.PageRectOf(b), IsCurrent: c == p.current, IsAdded: c.New != "", IsRemoved: c.New == ""})
+			out = append(out, pageview.Highlight{
+				Rect:      display.PageRectOf(b),
+				IsCurrent: c == p.current,
+				IsAdded:   c.New != "",
+				IsRemoved: c.New == "",
+			})
 		}
 	}
 	return out

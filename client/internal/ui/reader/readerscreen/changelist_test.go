@@ -25,10 +25,24 @@ func replacedDraft() *screentest.Fake {
 	f.ReaderView.Position.Place.Version = 3
 	f.ChangesByOldHash = map[string]*protocol.Changes{
 		"v1": {Changes: []protocol.Change{
-			{Article: "Điều 1", Before: "a) Chi đầu tư phát triển:", Old: "12.280", New: "12.480", After: "tỷ đồng;", Page: 6, Boxes: boxes},
+			{
+				Article: "Điều 1",
+				Before:  "a) Chi đầu tư phát triển:",
+				Old:     "12.280",
+				New:     "12.480",
+				After:   "tỷ đồng;",
+				Page:    6,
+				Boxes:   boxes,
+			},
 			{Article: "Điều 2", Before: "Giao", Old: "sở", New: "Sở", After: "Tài chính", Page: 7, Boxes: boxes, Minor: true},
-			{Article: "Điều 3", Before: "Ủy ban nhân dân thành phố báo cáo kết quả", New: "giải ngân hằng quý",
-				After: "với Thường trực Hội đồng nhân dân.", Page: 8, Boxes: boxes},
+			{
+				Article: "Điều 3",
+				Before:  "Ủy ban nhân dân thành phố báo cáo kết quả",
+				New:     "giải ngân hằng quý",
+				After:   "với Thường trực Hội đồng nhân dân.",
+				Page:    8,
+				Boxes:   boxes,
+			},
 		}},
 		"v2": {NewUnread: []int{2, 3, 4, 9}, Recognized: true},
 	}

@@ -6,13 +6,19 @@ import (
 )
 
 func newChangeList(r *Page) *changePanel {
-	return &changePanel{Shell: r.Shell, Service: r.Changes, MeetingID: r.meetingID, OpenSideBySide: r.OpenVersionComparison,
-		Close: func() { r.togglePanel(noPanel) }, ShowArea: func(at agenda.Position, box ink.Box) {
+	return &changePanel{
+		Shell:          r.Shell,
+		Service:        r.Changes,
+		MeetingID:      r.meetingID,
+		OpenSideBySide: r.OpenVersionComparison,
+		Close:          func() { r.togglePanel(noPanel) },
+		ShowArea: func(at agenda.Position, box ink.Box) {
 			if r.panelCoversPage() {
 				r.openSidePanel = noPanel
 			}
 			r.ShowArea(at, box)
-		}}
+		},
+	}
 }
 
 func (r *Page) hasVersions() bool {

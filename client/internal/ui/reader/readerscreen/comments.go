@@ -16,7 +16,9 @@ func (r *Page) commentsMenu() []widget.MenuItem {
 		return nil
 	}
 	if _, count := r.doc.Comments(); count > 0 {
-		return []widget.MenuItem{{Icon: icons.MessageSquareText, Label: i18n.T("comments.open", count), Run: func() { r.togglePanel(commentsPanel) }}}
+		return []widget.MenuItem{
+			{Icon: icons.MessageSquareText, Label: i18n.T("comments.open", count), Run: func() { r.togglePanel(commentsPanel) }},
+		}
 	}
 	return nil
 }

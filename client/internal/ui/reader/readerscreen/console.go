@@ -119,7 +119,11 @@ func (r *Page) consoleToolbar() fyne.CanvasObject {
 	}
 	present := widget.NewIconButton(icons.Presentation, i18n.T("reader.presenting"), r.showPresenterMenu)
 	present.SetSelected(r.readerView.CanTurnPageForAll)
-	return widget.NewTightPanel(widget.Row(0, -1, append(r.writingButtons(l), documents, present, r.buildPageTurnButtons(l.hasPageNumber))...))
+	return widget.NewTightPanel(widget.Row(
+		0,
+		-1,
+		append(r.writingButtons(l), documents, present, r.buildPageTurnButtons(l.hasPageNumber))...,
+	))
 }
 
 // showDocumentsMenu lists the documents of the running item, and leads to the reader's other tools.

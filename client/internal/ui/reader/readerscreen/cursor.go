@@ -83,7 +83,12 @@ func (r *Page) loadInk() annotations.InkView {
 	v := r.Ink.InkAt(r.meetingID, r.readerView.Position)
 	switch marks := r.options.Marks; {
 	case r.readerView.IsReadOnly:
-		return annotations.InkView{Target: v.Target, Pen: v.Pen, Private: marks, AnnotatedPages: marks.PagesWithStrokes()}
+		return annotations.InkView{
+			Target:         v.Target,
+			Pen:            v.Pen,
+			Private:        marks,
+			AnnotatedPages: marks.PagesWithStrokes(),
+		}
 	case r.isIndependent():
 		return v.WithoutSharing()
 	}

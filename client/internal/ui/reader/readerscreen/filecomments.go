@@ -24,7 +24,10 @@ func fileCommentList(doc display.Document, v reader.View, show func(protocol.Com
 			continue
 		}
 		subtitle := i18n.JoinWithDots(c.Author, i18n.T("comments.page", c.Page))
-		cards = append(cards, widget.NewCard(widget.CardData{Title: c.Text, Subtitle: subtitle, Selected: c.Page == v.Page}, func() { show(c) }))
+		cards = append(cards, widget.NewCard(
+			widget.CardData{Title: c.Text, Subtitle: subtitle, Selected: c.Page == v.Page},
+			func() { show(c) },
+		))
 	}
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("comments.help"), widget.StyleSecondary), widget.Column(0, cards...)}
 	if more := count - len(comments); more > 0 {
@@ -41,7 +44,10 @@ func fileCommentBar(c *protocol.Comment, actions []widget.MenuItem, onClose func
 	}
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, onClose)}
 	for _, a := range actions {
-		buttons = append(buttons, widget.NewButton(a.Label, widget.ButtonPlain, func() { onClose(); a.Run() }))
+		buttons = append(buttons, widget.NewButton(a.Label, widget.ButtonPlain, func() {
+			onClose()
+			a.Run()
+		}))
 	}
 	style := widget.StyleBody
 	style.MaxLines = 4

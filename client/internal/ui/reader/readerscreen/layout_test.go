@@ -23,8 +23,19 @@ func withPanel(p sidePanelKind) func(*screentest.Harness) {
 
 func TestExtremeDataIsNotClippedInPanels(t *testing.T) {
 	var cases []screentest.Case
-	for name, p := range map[string]sidePanelKind{"pages": pagesPanel, "presenting": presentPanel, "tools": morePanel, "search": searchPanel, "ink": inkPanel} {
-		cases = append(cases, screentest.Case{Name: name, Fake: screentest.FakeWithExtremeData, Options: screentest.VietnameseOptions(1), Setup: withPanel(p)})
+	for name, p := range map[string]sidePanelKind{
+		"pages":      pagesPanel,
+		"presenting": presentPanel,
+		"tools":      morePanel,
+		"search":     searchPanel,
+		"ink":        inkPanel,
+	} {
+		cases = append(cases, screentest.Case{
+			Name:    name,
+			Fake:    screentest.FakeWithExtremeData,
+			Options: screentest.VietnameseOptions(1),
+			Setup:   withPanel(p),
+		})
 	}
 	screentest.AssertNotClipped(t, cases)
 }

@@ -15,7 +15,18 @@ func TestSearchListsOwnTextsAndNearMisses(t *testing.T) {
 	f.SearchView.Groups[1].Hits[0].IsNearMiss = true
 	f.SearchView.Own = []protocol.MeetingHit{
 		{In: protocol.HitInQuestion, Item: "i2", Number: "2", Before: "Vì sao vốn", Match: "đầu tư", After: "giải ngân chậm?"},
-		{In: protocol.HitInNote, Item: "i2", Number: "2", Title: "Phụ lục 1", Document: "d2", Version: 1, Page: 4, Before: "hoi lai von", Match: "dau tu", Near: true}}
+		{
+			In:       protocol.HitInNote,
+			Item:     "i2",
+			Number:   "2",
+			Title:    "Phụ lục 1",
+			Document: "d2",
+			Version:  1,
+			Page:     4,
+			Before:   "hoi lai von",
+			Match:    "dau tu",
+			Near:     true,
+		}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	a := screensUnderTest(s)
 	var opened meeting.ItemID

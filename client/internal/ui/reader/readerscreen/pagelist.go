@@ -131,7 +131,9 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 
 // coversPage reports whether the panel replaces the page, as in the console and in a narrow window.
 func (l *pageList) coversPage() bool {
-	return l.reader.IsConsole() || l.reader.isEmbedded || l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
+	return l.reader.IsConsole() ||
+		l.reader.isEmbedded ||
+		l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
 }
 
 func (l *pageList) goToPage(page int) {
@@ -183,7 +185,9 @@ func (l *pageList) buildThumbnails() fyne.CanvasObject {
 
 func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 	last := l.reader.readerView.LastAllowedPage
-	entries := slices.DeleteFunc(slices.Clone(l.reader.doc.Outline()), func(e protocol.OutlineEntry) bool { return last > 0 && e.Page > last })
+	entries := slices.DeleteFunc(slices.Clone(l.reader.doc.Outline()), func(e protocol.OutlineEntry) bool {
+		return last > 0 && e.Page > last
+	})
 	var out []fyne.CanvasObject
 	at := -1 // the entry that contains the current page
 	for i, e := range entries {
@@ -219,8 +223,13 @@ func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 	}
 	for _, b := range all {
 		at := b.Position.Place
-		data := widget.CardData{Badge: widget.Badge{Text: strconv.Itoa(at.Page)}, Title: b.Title, Subtitle: bookmarkSubtitle(b), Compact: true,
-			Selected: b.Position == r.readerView.Position}
+		data := widget.CardData{
+			Badge:    widget.Badge{Text: strconv.Itoa(at.Page)},
+			Title:    b.Title,
+			Subtitle: bookmarkSubtitle(b),
+			Compact:  true,
+			Selected: b.Position == r.readerView.Position,
+		}
 		out = append(out, widget.NewCard(data, func() {
 			if l.coversPage() {
 				r.openSidePanel = noPanel

@@ -161,12 +161,18 @@ func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, captio
 		}
 		for i := range ink.ColourCount {
 			c := ink.Stroke{Tool: tool, Colour: i}.RGB()
-			colours = append(colours, input.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }).WithName(i18n.T(names[i])))
+			colours = append(colours,
+				input.NewSwatch(color.NRGBA{c.R, c.G, c.B, 255}, 14, i == colour, func() { p.applySettings(h.WithColour(i)) }).
+					WithName(i18n.T(names[i])),
+			)
 		}
 		caption = i18n.T(names[colour])
 	}
 	for i, r := range []float32{3, 6, 10} {
-		widths = append(widths, input.NewSwatch(theme.Color(theme.Foreground), r, i == width, func() { p.applySettings(h.WithWidth(i)) }).WithName(i18n.T(penWidthLabelKeys[i])))
+		widths = append(widths,
+			input.NewSwatch(theme.Color(theme.Foreground), r, i == width, func() { p.applySettings(h.WithWidth(i)) }).
+				WithName(i18n.T(penWidthLabelKeys[i])),
+		)
 	}
 	caption = display.JoinWithDots(caption, i18n.T(penWidthLabelKeys[width]))
 	return colours, widths, caption
@@ -178,7 +184,10 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 	if caption == "" {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewWrappingRow(2, colours...), widget.Row(8, 1, widget.Row(2, -1, widths...), widget.NewText(caption, widget.StyleSecondary))}
+	return []fyne.CanvasObject{
+		widget.NewWrappingRow(2, colours...),
+		widget.Row(8, 1, widget.Row(2, -1, widths...), widget.NewText(caption, widget.StyleSecondary)),
+	}
 }
 
 // panelContent returns the actions for the shared layer.
@@ -215,7 +224,13 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 
 func (p *annotator) confirmClearAnnotations() {
 	r := p.reader
-	r.Shell.Confirm(widget.Confirmation{Title: i18n.T("ink.clear_ask"), HelpText: i18n.T("ink.clear_help"), YesLabel: i18n.T("ink.clear"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+	r.Shell.Confirm(widget.Confirmation{
+		Title:       i18n.T("ink.clear_ask"),
+		HelpText:    i18n.T("ink.clear_help"),
+		YesLabel:    i18n.T("ink.clear"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	},
 		func() {
 			r.openSidePanel = noPanel
 			p.showCommandResult(r.Ink.ClearInk(r.meetingID))

@@ -130,7 +130,11 @@ func (p *annotator) paperMenu() []widget.MenuItem {
 		}})
 	}
 	if paper.BlankPages > 0 {
-		items = append(items, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T("ink.blank_remove", to.Page), Run: func() { p.deleteBlankPage(to, paper) }})
+		items = append(items, widget.MenuItem{
+			Icon:  icons.Trash2,
+			Label: i18n.T("ink.blank_remove", to.Page),
+			Run:   func() { p.deleteBlankPage(to, paper) },
+		})
 	}
 	return items
 }
@@ -148,8 +152,12 @@ func (p *annotator) deleteBlankPage(to annotations.StrokeDestination, paper ink.
 		erase()
 		return
 	}
-	p.reader.Shell.Confirm(widget.Confirmation{Title: i18n.T("ink.blank_remove_ask"), YesLabel: i18n.T("ink.note_delete"),
-		NoLabel: i18n.T("common.cancel"), Destructive: true}, erase)
+	p.reader.Shell.Confirm(widget.Confirmation{
+		Title:       i18n.T("ink.blank_remove_ask"),
+		YesLabel:    i18n.T("ink.note_delete"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}, erase)
 }
 
 // pageArea is a box on a page or on its writing space.

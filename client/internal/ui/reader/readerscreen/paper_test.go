@@ -158,7 +158,10 @@ func TestFloorOfTheSittingIsOfferedInAnotherDocument(t *testing.T) {
 	w := newWriter(t)
 	var meetingID string
 	newControls := w.page.NewFloorControls
-	w.page.NewFloorControls = func(id string) display.RequestToSpeakControls { meetingID = id; return newControls(id) }
+	w.page.NewFloorControls = func(id string) display.RequestToSpeakControls {
+		meetingID = id
+		return newControls(id)
+	}
 	w.Fake.ReaderView.Phase = meeting.Published
 	w.Fake.ReaderView.OtherSitting = "sitting"
 	w.Update()

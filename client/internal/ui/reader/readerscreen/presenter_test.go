@@ -80,7 +80,11 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 // The presenter's status text describes what the other participants see, which may differ from the presenter's own
 // screen.
 func TestPresenterStatusText(t *testing.T) {
-	at := agenda.PresentationView{UserIsPresenter: true, DocumentTitle: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
+	at := agenda.PresentationView{
+		UserIsPresenter: true,
+		DocumentTitle:   "Tờ trình",
+		Position:        agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}},
+	}
 	for _, c := range []struct {
 		name string
 		view reader.View
@@ -88,8 +92,19 @@ func TestPresenterStatusText(t *testing.T) {
 	}{
 		{"with them", reader.View{Presenting: at, CanTurnPageForAll: true}, i18n.T("presenter.you")},
 		{"apart", reader.View{Presenting: at}, i18n.T("presenter.you_apart", "Tờ trình", 3)},
-		{"in the new version", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentationView) { p.HasNewerVersion = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
-		{"without the server", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentationView) { p.PageTurnUnsent = true }), CanTurnPageForAll: true}, i18n.T("presenter.unsent")},
+		{
+			"in the new version",
+			reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentationView) { p.HasNewerVersion = true })},
+			i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3),
+		},
+		{
+			"without the server",
+			reader.View{
+				Presenting:        modifiedCopy(at, func(p *agenda.PresentationView) { p.PageTurnUnsent = true }),
+				CanTurnPageForAll: true,
+			},
+			i18n.T("presenter.unsent"),
+		},
 		{"nothing yet", reader.View{Presenting: agenda.PresentationView{UserIsPresenter: true}}, i18n.T("projector.no_page")},
 	} {
 		if got := display.PresenterStatusText(c.view, maxBarTitleRunes); got != c.want {

@@ -111,13 +111,14 @@ type Page struct {
 	// reader shows the button that jumps to the area the presenter is viewing. isViewportPrivate is true if the user
 	// is the presenter but does not share the scroll position with the room.
 	scrolledByUser, showsJumpToPresenterButton, isViewportPrivate bool
-	presenterScrollFraction                                       float64 // presenter's position as a fraction of the page height; the projector starts there
-	projectorHintShown                                            bool    // the hint on moving the projector view has been shown
-	scroll, messageScroll                                         *widget.Scroll
-	speakerControls                                               display.RequestToSpeakControls
-	floorMeetingID                                                string      // the meeting of speakerControls
-	lastModel                                                     readerModel // the model from which the bars are built
-	cachedToolbars                                                toolbarCache
+	// presenter's position as a fraction of the page height; the projector starts there
+	presenterScrollFraction float64
+	projectorHintShown      bool // the hint on moving the projector view has been shown
+	scroll, messageScroll   *widget.Scroll
+	speakerControls         display.RequestToSpeakControls
+	floorMeetingID          string      // the meeting of speakerControls
+	lastModel               readerModel // the model from which the bars are built
+	cachedToolbars          toolbarCache
 }
 
 func newPage(a *Area, meetingID string) *Page {
@@ -128,8 +129,14 @@ func newPage(a *Area, meetingID string) *Page {
 
 func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	meetingID := o.File.Meeting
-	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), messageScroll: pane.NewScroll(),
-		speakerControls: a.NewFloorControls(meetingID)}
+	r := &Page{
+		Area:            a,
+		meetingID:       meetingID,
+		pageView:        pageview.NewPageView(),
+		scroll:          pane.NewScroll(),
+		messageScroll:   pane.NewScroll(),
+		speakerControls: a.NewFloorControls(meetingID),
+	}
 	r.options = o
 	r.cursor = o.Cursor
 	if r.cursor == nil {
@@ -200,13 +207,28 @@ func (r *Page) Model() any {
 	r.followPresenterViewport()
 	announcements := r.lastModel.Announcements
 	floor := r.loadFloorControls()
-	r.lastModel = readerModel{View: m, NextDocumentTitle: r.nextDocument().Title, FailureCode: device.ErrorCode(r.load.Err),
-		Hash: r.documentHash, Panel: r.openSidePanel, FitMode: r.pageView.FitMode(), Bookmarks: r.bookmarks(),
-		ShowsJumpToPresenterButton: r.showsJumpToPresenterButton, WindowSize: r.Shell.Window.Canvas().Size(),
-		Search: r.documentFinder.Model(), CurrentHitIndex: r.documentFinder.CurrentHitIndex, MaxListedHits: r.documentFinder.MaxListedHits,
-		Annotator: r.annotator.model(), Reflow: r.reflow.Load(), TextLayer: r.textLayer.snapshot(),
-		SpeakerControlsState: floor, SpeakerName: r.speakerControls.SpeakerName(),
-		ShowsSignature: r.showsSignatureLine(), IsConsole: r.IsConsole(), Changes: r.changes.Load(r.readerView, r.openSidePanel == changesPanel)}
+	r.lastModel = readerModel{
+		View:                       m,
+		NextDocumentTitle:          r.nextDocument().Title,
+		FailureCode:                device.ErrorCode(r.load.Err),
+		Hash:                       r.documentHash,
+		Panel:                      r.openSidePanel,
+		FitMode:                    r.pageView.FitMode(),
+		Bookmarks:                  r.bookmarks(),
+		ShowsJumpToPresenterButton: r.showsJumpToPresenterButton,
+		WindowSize:                 r.Shell.Window.Canvas().Size(),
+		Search:                     r.documentFinder.Model(),
+		CurrentHitIndex:            r.documentFinder.CurrentHitIndex,
+		MaxListedHits:              r.documentFinder.MaxListedHits,
+		Annotator:                  r.annotator.model(),
+		Reflow:                     r.reflow.Load(),
+		TextLayer:                  r.textLayer.snapshot(),
+		SpeakerControlsState:       floor,
+		SpeakerName:                r.speakerControls.SpeakerName(),
+		ShowsSignature:             r.showsSignatureLine(),
+		IsConsole:                  r.IsConsole(),
+		Changes:                    r.changes.Load(r.readerView, r.openSidePanel == changesPanel),
+	}
 	r.lastModel.Announcements = announcements
 	if !r.annotator.isHolding { // a new one must not appear under the pen
 		r.lastModel.Announcements = r.Requests.Announcements(r.meetingID)
@@ -355,18 +377,43 @@ func (r *Page) drawRows() (top, middle, bottom fyne.CanvasObject) {
 	middle = r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
 	switch {
 	case r.readerView.IsErased:
-		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("erase.chip"), "", nil))
+		middle = pane.FillScrollWithColumn(
+			r.messageScroll,
+			pane.ListWidth,
+			widget.EmptyState(icons.FileText, i18n.T("erase.chip"), "", nil),
+		)
 	case r.readerView.Position.IsZero():
 		middle = r.emptyState()
 	case r.readerView.Document.WithheldCode != "":
-		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, display.ConfidentialLabel(r.readerView.Document), i18n.Refusal(r.readerView.Document.WithheldCode), nil))
+		middle = pane.FillScrollWithColumn(
+			r.messageScroll,
+			pane.ListWidth,
+			widget.EmptyState(
+				icons.Lock,
+				display.ConfidentialLabel(r.readerView.Document),
+				i18n.Refusal(r.readerView.Document.WithheldCode),
+				nil,
+			),
+		)
 	case device.ErrorCode(r.load.Err) == string(meeting.ConfidentialElsewhere): // it opens by itself once the rules are lifted
-		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("reader.withheld"), i18n.ErrorMessage(r.load.Err), nil))
+		middle = pane.FillScrollWithColumn(
+			r.messageScroll,
+			pane.ListWidth,
+			widget.EmptyState(icons.Lock, i18n.T("reader.withheld"), i18n.ErrorMessage(r.load.Err), nil),
+		)
 	case r.load.Err != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, r.retry).WithIcon(icons.RefreshCw)
-		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.load.Err), again))
+		middle = pane.FillScrollWithColumn(
+			r.messageScroll,
+			pane.ListWidth,
+			widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(r.load.Err), again),
+		)
 	case r.doc == nil:
-		middle = pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil))
+		middle = pane.FillScrollWithColumn(
+			r.messageScroll,
+			pane.ListWidth,
+			widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil),
+		)
 	case r.reflow.Enabled:
 		middle = r.reflow.Draw(middle)
 	}

@@ -181,7 +181,13 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.CanGoBack = true
 	f.ReaderView.CanGoForward = true
-	f.BookmarkRows = []reader.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, ItemNumber: "1", Title: "Báo cáo"}}
+	f.BookmarkRows = []reader.Bookmark{
+		{
+			Position:   agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}},
+			ItemNumber: "1",
+			Title:      "Báo cáo",
+		},
+	}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	f.LastPageRead = 12

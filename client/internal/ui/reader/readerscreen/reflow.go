@@ -64,7 +64,12 @@ func (v *reflowView) toggleButton() fyne.CanvasObject {
 // topBarButton returns the top bar button that switches to reflowed text, or nil. Only narrow screens get this button,
 // because the original page is hardest to read on them.
 func (v *reflowView) topBarButton() fyne.CanvasObject {
-	if v.Enabled || v.reader.doc == nil || v.reader.openSidePanel != noPanel || v.reader.isTinyWindow || !v.reader.isNarrowReader() || v.reader.annotator.view.FingerWrites() {
+	if v.Enabled ||
+		v.reader.doc == nil ||
+		v.reader.openSidePanel != noPanel ||
+		v.reader.isTinyWindow ||
+		!v.reader.isNarrowReader() ||
+		v.reader.annotator.view.FingerWrites() {
 		return nil
 	}
 	return widget.NewIconButton(icons.ScanText, i18n.T("reader.text_short"), v.toggle).WithLabelBeside()

@@ -70,17 +70,23 @@ func lineAt(x, y float64, text string) (out protocol.TextLine) {
 func sampleTextDocument() *fakeTextDocument {
 	heading := lineAt(120, 110, "I. TÌNH HÌNH THỰC HIỆN NĂM 2026")
 	heading.Bold = true
-	return &fakeTextDocument{FakeDocument: screentest.FakeDocument{ContentHash: "h1", PageCount: 27, PageText: protocol.PageText{Page: 6, Lines: []protocol.TextLine{
-		lineAt(295, 30, "6"), heading,
-		lineAt(120, 140, "Tổng thu ngân sách nhà nước trên địa bàn ước đạt 12.450 tỷ đồng, bằng"),
-		lineAt(85, 160, "104,2% dự toán, tăng 8,1% so với cùng kỳ; thu nội địa 9.870 tỷ đồng, tăng"),
-		lineAt(85, 180, "6,4%."),
-		lineAt(120, 210, "- Thu từ khu vực doanh nghiệp nhà nước 1.230 tỷ đồng;"),
-		lineAt(120, 230, "- Thu từ khu vực ngoài quốc doanh 3.410 tỷ đồng."),
-		lineAt(90, 404, "Nội dung"), lineAt(240, 404, "Dự toán 2027"), lineAt(390, 404, "So với 2026"),
-		lineAt(90, 429, "Chi đầu tư"), lineAt(240, 429, "4.200"), lineAt(390, 429, "108%"),
-		lineAt(85, 500, "Ủy ban nhân dân tỉnh kính trình Hội đồng nhân dân tỉnh xem xét, quyết định."),
-	}}}}
+	return &fakeTextDocument{
+		FakeDocument: screentest.FakeDocument{
+			ContentHash: "h1",
+			PageCount:   27,
+			PageText: protocol.PageText{Page: 6, Lines: []protocol.TextLine{
+				lineAt(295, 30, "6"), heading,
+				lineAt(120, 140, "Tổng thu ngân sách nhà nước trên địa bàn ước đạt 12.450 tỷ đồng, bằng"),
+				lineAt(85, 160, "104,2% dự toán, tăng 8,1% so với cùng kỳ; thu nội địa 9.870 tỷ đồng, tăng"),
+				lineAt(85, 180, "6,4%."),
+				lineAt(120, 210, "- Thu từ khu vực doanh nghiệp nhà nước 1.230 tỷ đồng;"),
+				lineAt(120, 230, "- Thu từ khu vực ngoài quốc doanh 3.410 tỷ đồng."),
+				lineAt(90, 404, "Nội dung"), lineAt(240, 404, "Dự toán 2027"), lineAt(390, 404, "So với 2026"),
+				lineAt(90, 429, "Chi đầu tư"), lineAt(240, 429, "4.200"), lineAt(390, 429, "108%"),
+				lineAt(85, 500, "Ủy ban nhân dân tỉnh kính trình Hội đồng nhân dân tỉnh xem xét, quyết định."),
+			}},
+		},
+	}
 }
 
 func newReflowHarness(t *testing.T, doc *fakeTextDocument, o shell.Options, size fyne.Size) (*screentest.Harness, *Page) {
@@ -123,7 +129,13 @@ func TestReflowScreenshots(t *testing.T) {
 		then    func(*Page)
 	}{
 		{"text-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
-		{"text-table-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(r *Page) { r.reflow.Scroll.Scrolled(scrollDown(420)) }},
+		{
+			"text-table-vi-phone",
+			sampleTextDocument(),
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			func(r *Page) { r.reflow.Scroll.Scrolled(scrollDown(420)) },
+		},
 		{"text-en-dark-phone", sampleTextDocument(), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
 		{"text-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.PhoneSize, nil},
 		{"text-night-vi", sampleTextDocument(), tinted, screentest.TabletSize, func(r *Page) { r.reflow.ChangeTextSize(2) }},

@@ -47,7 +47,9 @@ func TestBlockedDocumentGivesWayToTheReason(t *testing.T) { // [A23]
 	s.Update()
 	r.Update()
 	lines := strings.Join(r.Lines(), "\n")
-	if strings.Contains(lines, sampleSentence) || !strings.Contains(lines, i18n.T("reader.withheld")) || strings.Contains(lines, i18n.T("common.retry")) {
+	if strings.Contains(lines, sampleSentence) ||
+		!strings.Contains(lines, i18n.T("reader.withheld")) ||
+		strings.Contains(lines, i18n.T("common.retry")) {
 		t.Errorf("the screen has %q", r.Lines())
 	}
 }

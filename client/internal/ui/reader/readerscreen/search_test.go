@@ -46,7 +46,8 @@ func TestSearchInTheReader(t *testing.T) {
 		t.Error("keys still go to the search after a hit was opened")
 	}
 	if r.documentFinder.CurrentHitIndex != 0 || s.HasRecordedCommand("page 6") {
-		t.Errorf("the first hit is on the current page, but got hit %d and commands %v", r.documentFinder.CurrentHitIndex, s.Fake.RecordedCommands)
+		t.Errorf("the first hit is on the current page, but got hit %d and commands %v",
+			r.documentFinder.CurrentHitIndex, s.Fake.RecordedCommands)
 	}
 	r.documentFinder.GoToAdjacentHit(1)
 	r.TypedKey(&fyne.KeyEvent{Name: fyne.KeyF3})
@@ -76,7 +77,11 @@ func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	hit := reader.SearchHit{Official: meeting.OfficialRef{Type: official.Minutes}}
 	hit.Position.Place.Page = 3
-	s.Fake.SearchView = reader.SearchView{Phrase: "thu", HitCount: 1, Groups: []reader.DocumentSearchHits{{Title: "Biên bản số 07/BB", Hits: []reader.SearchHit{hit}}}}
+	s.Fake.SearchView = reader.SearchView{
+		Phrase:   "thu",
+		HitCount: 1,
+		Groups:   []reader.DocumentSearchHits{{Title: "Biên bản số 07/BB", Hits: []reader.SearchHit{hit}}},
+	}
 	a := screensUnderTest(s)
 	opened := 0
 	a.OpenOfficial = func(_ string, ref meeting.OfficialRef, page int) {

@@ -100,7 +100,12 @@ func (w *textLayer) selectedLines() (lines []ink.Box) {
 		box := ink.Box{MinX: float64(r.X), MinY: float64(r.Y), MaxX: float64(r.X + r.W), MaxY: float64(r.Y + r.H)}
 		if i > first && w.words[i].LineIndex == w.words[i-1].LineIndex {
 			was := lines[len(lines)-1]
-			box = ink.Box{MinX: min(box.MinX, was.MinX), MinY: min(box.MinY, was.MinY), MaxX: max(box.MaxX, was.MaxX), MaxY: max(box.MaxY, was.MaxY)}
+			box = ink.Box{
+				MinX: min(box.MinX, was.MinX),
+				MinY: min(box.MinY, was.MinY),
+				MaxX: max(box.MaxX, was.MaxX),
+				MaxY: max(box.MaxY, was.MaxY),
+			}
 			lines = lines[:len(lines)-1]
 		}
 		lines = append(lines, box)

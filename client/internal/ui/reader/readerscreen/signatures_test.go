@@ -21,8 +21,21 @@ func fakeWithSignedDocument() *screentest.Fake {
 	f.ReaderView.HasPreviousPage = false
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
 	f.Doc.SignatureList = []protocol.Signature{
-		{State: protocol.SignatureIntact, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at, Trusted: true},
-		{State: protocol.SignatureIntact, Name: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at.Add(25 * time.Minute), Trusted: true},
+		{
+			State:   protocol.SignatureIntact,
+			Name:    "Nguyễn Văn Minh",
+			Unit:    "Ủy ban nhân dân tỉnh",
+			Issuer:  "CA phục vụ các cơ quan nhà nước G2",
+			At:      at,
+			Trusted: true,
+		},
+		{
+			State:   protocol.SignatureIntact,
+			Name:    "Ủy ban nhân dân tỉnh",
+			Issuer:  "CA phục vụ các cơ quan nhà nước G2",
+			At:      at.Add(25 * time.Minute),
+			Trusted: true,
+		},
 	}
 	return f
 }
@@ -80,14 +93,22 @@ func TestHiddenWordsAndCertifiedTime(t *testing.T) { // [H19b] [H19c]
 	first.State = protocol.SignatureChanged
 	first.HiddenOnPage = 2
 	first.HasSignedVersion = true
-	second.Timestamp = protocol.Timestamp{State: protocol.TimestampTrusted, At: second.At.Add(2 * time.Hour), Authority: "Máy chủ cấp dấu thời gian G2"}
+	second.Timestamp = protocol.Timestamp{
+		State:     protocol.TimestampTrusted,
+		At:        second.At.Add(2 * time.Hour),
+		Authority: "Máy chủ cấp dấu thời gian G2",
+	}
 	options := screentest.VietnameseOptions(1)
 	options.DownloadURL = func(string, string) {}
 	s := screentest.New(t, f, options, screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.togglePanel(signaturesPanel)
-	for _, text := range []string{i18n.T("signed.hidden_words", 2), i18n.T("signed.save_signed"), i18n.T("signed.at_certified", "20/11/2026 11:55", second.Timestamp.Authority)} {
+	for _, text := range []string{
+		i18n.T("signed.hidden_words", 2),
+		i18n.T("signed.save_signed"),
+		i18n.T("signed.at_certified", "20/11/2026 11:55", second.Timestamp.Authority),
+	} {
 		if !s.ShowsText(text) {
 			t.Errorf("the panel lacks %q", text)
 		}
@@ -99,7 +120,10 @@ func TestHiddenWordsAndCertifiedTime(t *testing.T) { // [H19b] [H19c]
 func TestCommentsOfAFileAreListedWithTheirAuthors(t *testing.T) { // [H22e]
 	f := screentest.SignedInFake()
 	f.Doc.CommentList = []protocol.Comment{{Page: 1, Author: "Sở Tài chính", Text: "Không thống nhất mức 20 tỷ"},
-		{Page: 7, Text: "Đề nghị bỏ điều này, vì nội dung đã được quy định tại khoản 2 Điều 5 của quy chế làm việc hiện hành và không cần nhắc lại"}}
+		{
+			Page: 7,
+			Text: "Đề nghị bỏ điều này, vì nội dung đã được quy định tại khoản 2 Điều 5 của quy chế làm việc hiện hành và không cần nhắc lại",
+		}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)

@@ -51,7 +51,11 @@ func screenCases(t *testing.T) []screentest.Case {
 		f := screentest.SignedInFake()
 		f.ReaderView.Bookmarked = true
 		for i, page := range []int{6, 14} {
-			f.BookmarkRows = append(f.BookmarkRows, reader.Bookmark{Position: f.ReaderView.Position, ItemNumber: "2", Title: f.MeetingView.Items[1].Documents[0].Title})
+			f.BookmarkRows = append(f.BookmarkRows, reader.Bookmark{
+				Position:   f.ReaderView.Position,
+				ItemNumber: "2",
+				Title:      f.MeetingView.Items[1].Documents[0].Title,
+			})
 			f.BookmarkRows[i].Position.Place.Page = page
 			f.BookmarkRows[i].OnOldVersion = page > 10
 		}
@@ -73,34 +77,106 @@ func screenCases(t *testing.T) []screentest.Case {
 		return v
 	}
 	return []screentest.Case{
-		{"reader-left-hand-vi", with(screentest.ViewReadingIndependently()), screentest.LeftHandOptions(), screentest.TabletSize, withPanel(pagesPanel)},
+		{
+			"reader-left-hand-vi",
+			with(screentest.ViewReadingIndependently()),
+			screentest.LeftHandOptions(),
+			screentest.TabletSize,
+			withPanel(pagesPanel),
+		},
 		{"reader-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
-		{"reader-apart-en", with(screentest.ViewReadingIndependently()), screentest.EnglishOptions(theme.Light), screentest.TabletSize, toReader},
-		{"reader-pages-vi", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(1), screentest.TabletSize, withPanel(pagesPanel)},
-		{"reader-presenting-en", with(presenterView()), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, withPanel(presentPanel)},
-		{"search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
-		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
-		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư"}), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) }},
-		{"reader-search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
-			r := newPage(screensUnderTest(s), "m")
-			s.Push(r)
-			r.togglePanel(searchPanel)
-			r.documentFinder.GoToAdjacentHit(1)
-		}},
-		{"reader-hit-vi-phone", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
-			r := newPage(screensUnderTest(s), "m")
-			s.Push(r)
-			r.documentFinder.GoToAdjacentHit(1)
-		}},
+		{
+			"reader-apart-en",
+			with(screentest.ViewReadingIndependently()),
+			screentest.EnglishOptions(theme.Light),
+			screentest.TabletSize,
+			toReader,
+		},
+		{
+			"reader-pages-vi",
+			with(screentest.ViewReadingIndependently()),
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			withPanel(pagesPanel),
+		},
+		{
+			"reader-presenting-en",
+			with(presenterView()),
+			screentest.EnglishOptions(theme.Dark),
+			screentest.TabletSize,
+			withPanel(presentPanel),
+		},
+		{
+			"search-vi",
+			looked(screentest.SampleSearchResults()),
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) },
+		},
+		{
+			"search-offline-en-phone",
+			looked(offlineSearchResults()),
+			screentest.EnglishOptions(theme.Dark),
+			screentest.PhoneSize,
+			func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) },
+		},
+		{
+			"search-none-vi",
+			looked(reader.SearchView{Phrase: "đâu tư"}),
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(s *screentest.Harness) { s.Push(newSearchScreen(screensUnderTest(s), "m")) },
+		},
+		{
+			"reader-search-vi",
+			looked(screentest.SampleSearchResults()),
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(s *screentest.Harness) {
+				r := newPage(screensUnderTest(s), "m")
+				s.Push(r)
+				r.togglePanel(searchPanel)
+				r.documentFinder.GoToAdjacentHit(1)
+			},
+		},
+		{
+			"reader-hit-vi-phone",
+			looked(screentest.SampleSearchResults()),
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			func(s *screentest.Harness) {
+				r := newPage(screensUnderTest(s), "m")
+				s.Push(r)
+				r.documentFinder.GoToAdjacentHit(1)
+			},
+		},
 		{"reader-outline-en", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.TabletSize, onTab(outlineTab)},
 		{"reader-marks-vi", marked, screentest.VietnameseOptions(1), screentest.TabletSize, onTab(bookmarksTab)},
 		{"reader-tools-cream-vi", with(wandered()), paper(pageview.ColorModeSepia), screentest.TabletSize, withPanel(morePanel)},
 		{"reader-night-vi", with(screentest.ViewReadingIndependently()), paper(pageview.ColorModeNight), screentest.TabletSize, toReader},
 		{"reader-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.TabletSize, toReader},
 		{"reader-phone-vi", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
-		{"reader-phone-tools-en", with(screentest.ViewReadingIndependently()), screentest.EnglishOptions(theme.Light), screentest.PhoneSize, withPanel(morePanel)},
-		{"reader-phone-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.PhoneSize, toReader},
-		{"pages-phone-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.PhoneSize, withPanel(pagesPanel)},
+		{
+			"reader-phone-tools-en",
+			with(screentest.ViewReadingIndependently()),
+			screentest.EnglishOptions(theme.Light),
+			screentest.PhoneSize,
+			withPanel(morePanel),
+		},
+		{
+			"reader-phone-vi-200",
+			with(screentest.ViewReadingIndependently()),
+			screentest.VietnameseOptions(2),
+			screentest.PhoneSize,
+			toReader,
+		},
+		{
+			"pages-phone-vi-200",
+			with(screentest.ViewReadingIndependently()),
+			screentest.VietnameseOptions(2),
+			screentest.PhoneSize,
+			withPanel(pagesPanel),
+		},
 		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
 		{"reader-wishes-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
@@ -125,23 +201,41 @@ func screenCases(t *testing.T) []screentest.Case {
 			f.DocumentQuarterTurns = 1
 			return f
 		}, screentest.VietnameseOptions(1), fyne.NewSize(1280, 800), withPanel(presentPanel)},
-		{"reader-part-vi", with(screentest.ViewFollowingPresenter()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
-			r := newPage(screensUnderTest(s), "m")
-			s.Push(r)
-			for s.RunOneQueuedFunc(100 * time.Millisecond) {
-			}
-			s.Fake.ReaderView.Viewport = &session.Viewport{Page: s.Fake.ReaderView.Position.Place, Top: 0.6, Height: 0.3}
-			r.scrolledByUser = true
-			s.Refresh()
-		}},
-		{"reader-rolling-vi", with(screentest.ViewFollowingPresenter()), layout(pageview.Continuous), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
-			r := newPage(screensUnderTest(s), "m")
-			s.Push(r)
-			for s.RunOneQueuedFunc(100 * time.Millisecond) {
-			}
-			r.pageView.ScrollTo(700)
-		}},
-		{"reader-tools-two-vi", with(screentest.ViewFollowingPresenter()), layout(pageview.TwoPages), fyne.NewSize(1280, 800), withPanel(morePanel)},
+		{
+			"reader-part-vi",
+			with(screentest.ViewFollowingPresenter()),
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(s *screentest.Harness) {
+				r := newPage(screensUnderTest(s), "m")
+				s.Push(r)
+				for s.RunOneQueuedFunc(100 * time.Millisecond) {
+				}
+				s.Fake.ReaderView.Viewport = &session.Viewport{Page: s.Fake.ReaderView.Position.Place, Top: 0.6, Height: 0.3}
+				r.scrolledByUser = true
+				s.Refresh()
+			},
+		},
+		{
+			"reader-rolling-vi",
+			with(screentest.ViewFollowingPresenter()),
+			layout(pageview.Continuous),
+			fyne.NewSize(1280, 800),
+			func(s *screentest.Harness) {
+				r := newPage(screensUnderTest(s), "m")
+				s.Push(r)
+				for s.RunOneQueuedFunc(100 * time.Millisecond) {
+				}
+				r.pageView.ScrollTo(700)
+			},
+		},
+		{
+			"reader-tools-two-vi",
+			with(screentest.ViewFollowingPresenter()),
+			layout(pageview.TwoPages),
+			fyne.NewSize(1280, 800),
+			withPanel(morePanel),
+		},
 		{"reader-together-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView.ReadingAheadForbidden = true

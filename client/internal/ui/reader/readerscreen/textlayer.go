@@ -174,7 +174,10 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 	if _, _, ok := r.pageView.Selection(); ok {
 		return w.selectionBar()
 	}
-	return fileCommentBar(w.tappedComment, r.commentsMenu(), func() { w.tappedComment = nil; r.Shell.Redraw() })
+	return fileCommentBar(w.tappedComment, r.commentsMenu(), func() {
+		w.tappedComment = nil
+		r.Shell.Redraw()
+	})
 }
 
 // linkBar shows the URL of an external link. The app never opens such a link, because the device may have no Internet

@@ -101,7 +101,10 @@ func TestNothingIsCopiedFromALockedDocument(t *testing.T) {
 
 func documentWithLinks() *fakeTextDocument {
 	p := sampleTextDocument()
-	p.PageText.Links = []protocol.PageLink{{Box: [4]float64{120, 210, 400, 226}, Page: 14}, {Box: [4]float64{120, 230, 400, 246}, URI: "https://congbao.chinhphu.vn/van-ban/luat-72-2025-qh15"}}
+	p.PageText.Links = []protocol.PageLink{
+		{Box: [4]float64{120, 210, 400, 226}, Page: 14},
+		{Box: [4]float64{120, 230, 400, 246}, URI: "https://congbao.chinhphu.vn/van-ban/luat-72-2025-qh15"},
+	}
 	return p
 }
 
@@ -161,18 +164,54 @@ func TestTextSelectionScreenshots(t *testing.T) {
 		size    fyne.Size
 		then    func(*screentest.Harness, *Page)
 	}{
-		{"choose-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"choose-scan-vi-phone-200", scan, screentest.VietnameseOptions(2), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"choose-locked-en-dark", locked, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"choose-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"link-vi", documentWithLinks(), screentest.VietnameseOptions(1), screentest.TabletSize, func(_ *screentest.Harness, r *Page) { r.textLayer.handleTap(130, 240) }},
-		{"link-followed-vi-phone", documentWithLinks(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness, r *Page) {
-			r.textLayer.handleTap(130, 215)
-			s.Fake.ReaderView.Page = 14
-			s.Fake.ReaderView.Position.Place.Page = 14
-			s.Update()
-			waitForTextLayer(s, r)
-		}},
+		{
+			"choose-vi-phone",
+			sampleTextDocument(),
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) },
+		},
+		{
+			"choose-scan-vi-phone-200",
+			scan,
+			screentest.VietnameseOptions(2),
+			screentest.PhoneSize,
+			func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) },
+		},
+		{
+			"choose-locked-en-dark",
+			locked,
+			screentest.EnglishOptions(theme.Dark),
+			screentest.PhoneSize,
+			func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) },
+		},
+		{
+			"choose-vi-phone-200",
+			sampleTextDocument(),
+			screentest.VietnameseOptions(2),
+			screentest.PhoneSize,
+			func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) },
+		},
+		{
+			"link-vi",
+			documentWithLinks(),
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(_ *screentest.Harness, r *Page) { r.textLayer.handleTap(130, 240) },
+		},
+		{
+			"link-followed-vi-phone",
+			documentWithLinks(),
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			func(s *screentest.Harness, r *Page) {
+				r.textLayer.handleTap(130, 215)
+				s.Fake.ReaderView.Page = 14
+				s.Fake.ReaderView.Position.Place.Page = 14
+				s.Update()
+				waitForTextLayer(s, r)
+			},
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, r := newReflowHarness(t, c.paper, c.options, c.size)
@@ -215,7 +254,8 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	selectWords(s, r, 9, 12)
 	want := r.textLayer.selectedText()
 	s.TapIcon(i18n.T("reader.find"))
-	if r.openSidePanel != searchPanel || !slices.ContainsFunc(s.Fake.RecordedCommands, func(c string) bool { return strings.Contains(c, want) }) {
+	if r.openSidePanel != searchPanel ||
+		!slices.ContainsFunc(s.Fake.RecordedCommands, func(c string) bool { return strings.Contains(c, want) }) {
 		t.Errorf("no search for %q; commands: %q", want, s.Fake.RecordedCommands)
 	}
 }

@@ -57,7 +57,8 @@ func (p *annotator) restoreNoteDraft() {
 	}
 	p.lastDocumentHashCheckedForDraft = r.documentHash
 	var n noteDraft
-	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey(p.inkState.Target))), &n) != nil || n.To.Layer != p.inkState.Target.Layer {
+	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey(p.inkState.Target))), &n) != nil ||
+		n.To.Layer != p.inkState.Target.Layer {
 		return
 	}
 	mainthread.Do(func() { // defer until the current draw has finished
@@ -197,7 +198,10 @@ func (p *annotator) editNote(n noteDraft) {
 			return
 		}
 		r.Shell.Confirm(widget.Confirmation{
-			Title: i18n.T("ink.note_drop_ask"), YesLabel: i18n.T("ink.note_drop"), NoLabel: i18n.T("ink.note_go_on"), Destructive: true,
+			Title:       i18n.T("ink.note_drop_ask"),
+			YesLabel:    i18n.T("ink.note_drop"),
+			NoLabel:     i18n.T("ink.note_go_on"),
+			Destructive: true,
 		}, closeEditor)
 	}
 	var buttons []fyne.CanvasObject

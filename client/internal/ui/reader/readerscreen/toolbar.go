@@ -124,7 +124,10 @@ func (r *Page) setFit(mode pageview.FitMode) {
 
 // buildPageTurnButtons builds the previous and next buttons, optionally with the page number between them.
 func (r *Page) buildPageTurnButtons(withNumber bool) fyne.CanvasObject {
-	t := pageTurnButtons{previous: widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { r.turnPages(1) })}
+	t := pageTurnButtons{
+		previous: widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { r.turnPages(-1) }),
+		next:     widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { r.turnPages(1) }),
+	}
 	t.previous.WithoutLabel().Repeating()
 	t.next.WithoutLabel().Repeating()
 	row := []fyne.CanvasObject{t.previous, t.next}

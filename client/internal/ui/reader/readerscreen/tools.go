@@ -28,7 +28,8 @@ func (r *Page) signatureButton() fyne.CanvasObject {
 		return nil
 	}
 	all := r.doc.Signatures()
-	return widget.NewButton(pane.SignatureSummary(all), widget.ButtonPlain, func() { r.togglePanel(signaturesPanel) }).WithIcon(pane.SignatureIcon(all))
+	return widget.NewButton(pane.SignatureSummary(all), widget.ButtonPlain, func() { r.togglePanel(signaturesPanel) }).
+		WithIcon(pane.SignatureIcon(all))
 }
 
 func (r *Page) saveFileLabel() string {
@@ -51,7 +52,8 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	if slices.ContainsFunc(all, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
 		label = i18n.T("signed.save_file") // the room does not have the signed original
 	}
-	original := widget.NewButton(label, widget.ButtonTinted, func() { r.annotator.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download)
+	original := widget.NewButton(label, widget.ButtonTinted, func() { r.annotator.exportPDF(session.OriginalDocument) }).
+		WithIcon(icons.Download)
 	return append(pane.SignatureDetails(all, func(number int) { r.annotator.exportPDF(session.SignedVersion(number)) }), original)
 }
 
@@ -98,8 +100,12 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 		add(r.Ink.SpeakingNote(r.meetingID, v.Position.Item).IsOffered, icons.Mic, "summary.speaking_write",
 			func() { r.EditSpeakingNote(r.meetingID, v.Position.Item) })
 		add(r.doc != nil && !r.documentRules.NoDownload, icons.Download, "ink.save", pen.showSaveMenu)
-		add(r.doc != nil && !v.IsReadOnly && !r.documentRules.IsConfidential() && r.Shell.Options.PickFiles != nil, icons.Upload, "ink.import",
-			func() { importComments(r.Shell, r.Ink, r.meetingID) })
+		add(
+			r.doc != nil && !v.IsReadOnly && !r.documentRules.IsConfidential() && r.Shell.Options.PickFiles != nil,
+			icons.Upload,
+			"ink.import",
+			func() { importComments(r.Shell, r.Ink, r.meetingID) },
+		)
 	}
 	add(!r.isIndependent() && !v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })
@@ -108,10 +114,20 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 	if !r.pageHasComments() { // otherwise it is a page action
 		items = append(items, r.commentsMenu()...)
 	}
-	add(isShort || pen.inkState.CanWriteSharedLayer || r.offersFloor() && len(r.pageActions()) > 0, icons.List, "reader.contents", open(pagesPanel))
+	add(
+		isShort || pen.inkState.CanWriteSharedLayer || r.offersFloor() && len(r.pageActions()) > 0,
+		icons.List,
+		"reader.contents",
+		open(pagesPanel),
+	)
 	add(isShort || pen.view.FingerWrites(), icons.Search, "reader.search", r.StartSearch)
 	add(v.CurrentItem != "", icons.Presentation, "reader.presenting", open(presentPanel))
-	add(pen.inkState.CanWriteSharedLayer || pen.inkState.CanHide || len(pen.inkState.Authors) > 0, icons.Users, "ink.shared_title", open(inkPanel))
+	add(
+		pen.inkState.CanWriteSharedLayer || pen.inkState.CanHide || len(pen.inkState.Authors) > 0,
+		icons.Users,
+		"ink.shared_title",
+		open(inkPanel),
+	)
 	add(r.Requests.AssistanceRequests(r.meetingID).CanRequestAssistance, icons.Bell, "service.title",
 		func() { r.OpenServiceCalls(r.meetingID) })
 	add(v.CanGoBack, icons.Undo2, "reader.go_back", r.goBack)

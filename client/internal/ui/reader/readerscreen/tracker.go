@@ -20,12 +20,23 @@ func (c *meetingChangeTracker) observe(r *Page) {
 	}
 	if !c.initialized {
 		c.initialized = true
-		c.toasts = notifier{Shell: r.Shell, Commands: r.Commands, MeetingID: r.meetingID,
-			LoadMeeting: r.Agenda.Meeting, OpenNewVersion: r.openChanges, ShowArea: r.ShowArea}
+		c.toasts = notifier{
+			Shell:          r.Shell,
+			Commands:       r.Commands,
+			MeetingID:      r.meetingID,
+			LoadMeeting:    r.Agenda.Meeting,
+			OpenNewVersion: r.openChanges,
+			ShowArea:       r.ShowArea,
+		}
 	}
 	v := r.readerView
-	c.toasts.Observe(noticeState{View: v, OldNotes: r.annotator.positionOfOldVersionNotes(),
-		CanShowLockBanner: r.canShowLockBanner(), HidesVersionBanner: r.hidesVersionBanner(), IsConsole: r.IsConsole()})
+	c.toasts.Observe(noticeState{
+		View:               v,
+		OldNotes:           r.annotator.positionOfOldVersionNotes(),
+		CanShowLockBanner:  r.canShowLockBanner(),
+		HidesVersionBanner: r.hidesVersionBanner(),
+		IsConsole:          r.IsConsole(),
+	})
 	c.meetingWasOpen = c.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 

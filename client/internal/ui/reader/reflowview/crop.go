@@ -24,14 +24,21 @@ type CroppedImage struct {
 
 // NewCroppedImage crops a region from a page image; pageWidth and pageHeight are the page size in points. It returns
 // nil for an empty region and may be called from any goroutine.
-func NewCroppedImage(page *image.RGBA, region pageview.PageRect, pageWidth, pageHeight float32, colorMode pageview.ColorMode) *CroppedImage {
+func NewCroppedImage(
+	page *image.RGBA,
+	region pageview.PageRect,
+	pageWidth, pageHeight float32,
+	colorMode pageview.ColorMode,
+) *CroppedImage {
 	if page == nil || pageWidth <= 0 || pageHeight <= 0 {
 		return nil
 	}
 	b := page.Bounds()
 	sx := float32(b.Dx()) / pageWidth
 	sy := float32(b.Dy()) / pageHeight
-	area := image.Rect(floor(region.X*sx), floor(region.Y*sy), ceil((region.X+region.W)*sx), ceil((region.Y+region.H)*sy)).Add(b.Min).Intersect(b)
+	area := image.Rect(floor(region.X*sx), floor(region.Y*sy), ceil((region.X+region.W)*sx), ceil((region.Y+region.H)*sy)).
+		Add(b.Min).
+		Intersect(b)
 	if area.Empty() {
 		return nil
 	}

@@ -50,7 +50,8 @@ func TestCroppedImageOfEmptyRegion(t *testing.T) {
 			t.Errorf("%v gives %v", part, p)
 		}
 	}
-	if NewCroppedImage(nil, pageview.PageRect{W: 5, H: 5}, 595, 842, pageview.ColorModeNormal) != nil || NewCroppedImage(page, pageview.PageRect{W: 5, H: 5}, 0, 842, pageview.ColorModeNormal) != nil {
+	if NewCroppedImage(nil, pageview.PageRect{W: 5, H: 5}, 595, 842, pageview.ColorModeNormal) != nil ||
+		NewCroppedImage(page, pageview.PageRect{W: 5, H: 5}, 0, 842, pageview.ColorModeNormal) != nil {
 		t.Error("a picture of no page")
 	}
 }

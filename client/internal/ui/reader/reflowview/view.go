@@ -76,8 +76,15 @@ type Source struct {
 
 // New returns a disabled view. turn moves by a number of pages, and exit returns to the original page.
 func New(s *shell.Shell, source func() Source, turn func(int), exit func()) *View {
-	return &View{shell: s, source: source, turn: turn, exit: exit, textScaleIndex: defaultTextScaleIndex, Scroll: pane.NewScroll(),
-		cancelLoad: func() {}}
+	return &View{
+		shell:          s,
+		source:         source,
+		turn:           turn,
+		exit:           exit,
+		textScaleIndex: defaultTextScaleIndex,
+		Scroll:         pane.NewScroll(),
+		cancelLoad:     func() {},
+	}
 }
 
 // HasText reports whether the page has text to show, or is still loading.
@@ -172,7 +179,12 @@ func loadReflowedPage(ctx context.Context, doc display.Document, page int, color
 }
 
 func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, colorMode pageview.ColorMode) *reflowedPage {
-	t, upright, width, height := reflow.Upright(t, reflow.Image{Pix: img.Pix, Stride: img.Stride, W: img.Rect.Dx(), H: img.Rect.Dy()}, float64(w), float64(h))
+	t, upright, width, height := reflow.Upright(t, reflow.Image{
+		Pix:    img.Pix,
+		Stride: img.Stride,
+		W:      img.Rect.Dx(),
+		H:      img.Rect.Dy(),
+	}, float64(w), float64(h))
 	img = &image.RGBA{Pix: upright.Pix, Stride: upright.Stride, Rect: image.Rect(0, 0, upright.W, upright.H)}
 	out := &reflowedPage{blocks: reflow.Page(t, width, height, reflow.FindFigures(upright, t, width, height)), isMachineRead: t.Recognized}
 	out.croppedImages = make([]*CroppedImage, len(out.blocks))
@@ -191,7 +203,11 @@ func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, colorMode pa
 func (v *View) Draw(page fyne.CanvasObject) fyne.CanvasObject {
 	switch {
 	case v.page == nil:
-		return pane.FillScrollWithColumn(v.Scroll, pane.ListWidth, widget.EmptyState(icons.ScanText, i18n.T("reader.text_loading"), "", nil))
+		return pane.FillScrollWithColumn(
+			v.Scroll,
+			pane.ListWidth,
+			widget.EmptyState(icons.ScanText, i18n.T("reader.text_loading"), "", nil),
+		)
 	case v.page.err != nil:
 		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_failed"), v.retryButton()), page, nil)
 	case v.page.isPending:
@@ -267,7 +283,11 @@ func (v *View) buildBlocks() []fyne.CanvasObject {
 		out = append(out, widget.NewWrappingRow(4, v.textSizeButtons()...))
 	}
 	if r.Page < r.Document.Pages() {
-		out = append(out, widget.WithPadding(0, 12, widget.NewButton(i18n.T("reader.next"), widget.ButtonTinted, func() { v.turn(1) }).WithIcon(icons.ChevronRight)))
+		out = append(out, widget.WithPadding(
+			0,
+			12,
+			widget.NewButton(i18n.T("reader.next"), widget.ButtonTinted, func() { v.turn(1) }).WithIcon(icons.ChevronRight),
+		))
 	}
 	return out
 }
@@ -281,7 +301,10 @@ func (v *View) buildBlock(i int, b reflow.Block, scale float32) fyne.CanvasObjec
 		}
 		return widget.WithPadding(0, 4, widget.NewText(b.Text, style.Scaled(scale)))
 	case reflow.ListItem:
-		return widget.Indent(float32(b.Level)*16, widget.HangingIndent(8, listMarker(b.ListMarker, scale), widget.NewText(b.Text, widget.StyleBody.Scaled(scale))))
+		return widget.Indent(
+			float32(b.Level)*16,
+			widget.HangingIndent(8, listMarker(b.ListMarker, scale), widget.NewText(b.Text, widget.StyleBody.Scaled(scale))),
+		)
 	case reflow.HeaderOrFooter:
 		return widget.NewText(b.Text, widget.StyleSecondary)
 	case reflow.ImageRegion:

@@ -58,14 +58,25 @@ type Grid struct {
 // New returns a grid of the pages of doc and starts fetching their thumbnails. When the user taps a page, the grid
 // calls goTo with that page. Call Close to release the grid.
 func New(doc display.Document, current int, goTo func(int)) *Grid {
-	g := &Grid{Document: doc, currentPage: current, goToPage: goTo, cellsByPage: map[int]*thumbnailCell{}, imagesByPage: map[int]*image.RGBA{}, wakeWorkerSignal: make(chan struct{}, 1)}
+	g := &Grid{
+		Document:         doc,
+		currentPage:      current,
+		goToPage:         goTo,
+		cellsByPage:      map[int]*thumbnailCell{},
+		imagesByPage:     map[int]*image.RGBA{},
+		wakeWorkerSignal: make(chan struct{}, 1),
+	}
 	w, h := doc.PageSize(1)
 	g.cellHeightToWidthRatio = min(max(h/w, 0.6), 1.42)
-	g.GridWrap = fynewidget.NewGridWrap(doc.Pages, func() fyne.CanvasObject { return newThumbnailCell(g) }, func(i int, o fyne.CanvasObject) {
-		if t, ok := o.(*thumbnailCell); ok {
-			g.bindCellToPage(t, i+1)
-		}
-	})
+	g.GridWrap = fynewidget.NewGridWrap(
+		doc.Pages,
+		func() fyne.CanvasObject { return newThumbnailCell(g) },
+		func(i int, o fyne.CanvasObject) {
+			if t, ok := o.(*thumbnailCell); ok {
+				g.bindCellToPage(t, i+1)
+			}
+		},
+	)
 	g.OnSelected = func(i int) { // by the Space key; a cell handles taps itself
 		g.Unselect(i)
 		g.goToPage(i + 1)
@@ -238,9 +249,16 @@ type thumbnailCell struct {
 const badgeSize = 26
 
 func newThumbnailCell(g *Grid) *thumbnailCell {
-	t := &thumbnailCell{grid: g, frame: canvas.NewRectangle(theme.Color(theme.PageBackground)), picture: &canvas.Image{}, pageNumberText: &canvas.Text{},
-		annotatedIconBackground: canvas.NewCircle(theme.Color(theme.AccentColor)), annotatedIcon: widget.NewIcon(icons.Pencil, theme.TextOnAccent, badgeSize*0.6),
-		bookmarkIconBackground: canvas.NewRectangle(theme.Color(theme.AccentColor)), bookmarkIcon: widget.NewIcon(icons.Bookmark, theme.TextOnAccent, badgeSize*0.6)}
+	t := &thumbnailCell{
+		grid:                    g,
+		frame:                   canvas.NewRectangle(theme.Color(theme.PageBackground)),
+		picture:                 &canvas.Image{},
+		pageNumberText:          &canvas.Text{},
+		annotatedIconBackground: canvas.NewCircle(theme.Color(theme.AccentColor)),
+		annotatedIcon:           widget.NewIcon(icons.Pencil, theme.TextOnAccent, badgeSize*0.6),
+		bookmarkIconBackground:  canvas.NewRectangle(theme.Color(theme.AccentColor)),
+		bookmarkIcon:            widget.NewIcon(icons.Bookmark, theme.TextOnAccent, badgeSize*0.6),
+	}
 	t.picture.FillMode = canvas.ImageFillContain
 	t.pageNumberText.Alignment = fyne.TextAlignCenter
 	t.ExtendBaseWidget(t)
@@ -323,7 +341,10 @@ func (r *thumbnailCellRenderer) Destroy() {}
 func (r *thumbnailCellRenderer) Refresh() {}
 
 func (r *thumbnailCellRenderer) Objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.frame, r.picture, r.pageNumberText, r.annotatedIconBackground, r.annotatedIcon, r.bookmarkIconBackground, r.bookmarkIcon}
+	return []fyne.CanvasObject{
+		r.frame, r.picture, r.pageNumberText, r.annotatedIconBackground, r.annotatedIcon, r.bookmarkIconBackground,
+		r.bookmarkIcon,
+	}
 }
 
 func (r *thumbnailCellRenderer) Layout(size fyne.Size) {

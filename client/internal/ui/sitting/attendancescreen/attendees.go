@@ -126,7 +126,10 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 	if (r.Presence == "" || r.Presence == attendance.Absent) && v.connected[string(r.ID)] {
 		remark.Text = display.JoinWithDots(remark.Text, i18n.T("attendance.connected"))
 	}
-	return table.Row{ID: string(r.ID), Cells: []table.Cell{name, {Text: r.FullPosition(), Color: theme.SecondaryTextColor}, presence, remark}}
+	return table.Row{
+		ID:    string(r.ID),
+		Cells: []table.Cell{name, {Text: r.FullPosition(), Color: theme.SecondaryTextColor}, presence, remark},
+	}
 }
 
 func presenceCell(r rollcall.Attendee) table.Cell {
@@ -170,8 +173,11 @@ func (v *rollCallPage) record(presence attendance.Presence, people ...meeting.Pe
 func (v *rollCallPage) askForReason(r rollcall.Attendee) {
 	reason := input.NewTextField(i18n.T("rsvp.reason"), "")
 	reason.SetText(r.InvitationResponse.Reason)
-	v.Shell.ShowForm(shell.FormDialog{Title: i18n.Join(": ", i18n.T("attendance.absent"), r.Name), SubmitLabel: i18n.T("common.save"),
-		Objects: []fyne.CanvasObject{reason, display.AbsenceReasonButtons(reason.SetText)}, Submit: func() bool {
+	v.Shell.ShowForm(shell.FormDialog{
+		Title:       i18n.Join(": ", i18n.T("attendance.absent"), r.Name),
+		SubmitLabel: i18n.T("common.save"),
+		Objects:     []fyne.CanvasObject{reason, display.AbsenceReasonButtons(reason.SetText)},
+		Submit: func() bool {
 			reply := meeting.GiveRSVP{Person: r.ID, Reply: meeting.Absent, Reason: reason.Text()}
 			if was := r.InvitationResponse; was.Reply == meeting.SendsSubstitute {
 				reply.Reply = was.Reply
@@ -183,7 +189,8 @@ func (v *rollCallPage) askForReason(r rollcall.Attendee) {
 				reason.SetError(i18n.ErrorMessage(err))
 			}
 			return err == nil
-		}})
+		},
+	})
 }
 
 // selectionFooter returns the buttons that record one presence for all selected people, or nil if none is selected.

@@ -35,7 +35,9 @@ func (v *rollCallPage) buildCompact() fyne.CanvasObject {
 	if m.Quorum.Members == 0 {
 		count = i18n.Join(": ", i18n.T("attendance.present"), i18n.FormatNumber(m.StandInCount+m.OtherAttendeeCount))
 	}
-	more := widget.NewIconButton(icons.Ellipsis, i18n.T("attendance.menu"), func() { widget.ShowMenu(v.Shell.Window.Canvas(), v.compactMenu()...) })
+	more := widget.NewIconButton(icons.Ellipsis, i18n.T("attendance.menu"), func() {
+		widget.ShowMenu(v.Shell.Window.Canvas(), v.compactMenu()...)
+	})
 	top := widget.Column(6, widget.Row(8, 0, widget.NewText(count, widget.StyleStrong), more.WithoutLabel()))
 	if m.Quorum.Needed > 0 {
 		top.Add(widget.NewWrappingRow(0, v.quorumChip()))
@@ -44,7 +46,9 @@ func (v *rollCallPage) buildCompact() fyne.CanvasObject {
 	footer := widget.Column(0)
 	if m.CanRecordAttendance && v.countPeopleWithoutRecordedPresence() > 0 {
 		footer = widget.WithPadding(12, 8, widget.Column(4, widget.NewText(i18n.T("attendance.tap_name"), widget.StyleSecondary),
-			widget.NewButton(i18n.T("attendance.all"), widget.ButtonTinted, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) })))
+			widget.NewButton(i18n.T("attendance.all"), widget.ButtonTinted, func() {
+				v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID))
+			})))
 	}
 	if v.Shell.IsCramped() { // fixed bars would leave no space for the list
 		pane.SetScrollContent(v.scroll, widget.Column(0, widget.WithPadding(12, 8, top), footer, v.table))

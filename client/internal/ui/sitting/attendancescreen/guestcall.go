@@ -27,7 +27,13 @@ func (a *Area) guestCallPanel(call rollcall.RequestForGuestToEnter, postpone fun
 	summary := widget.NewBanner(widget.BannerNotice, i18n.T(title, call.ItemNumber), i18n.T("guests.i_am_in"), accept)
 	return widget.NewPanel(widget.Column(10,
 		widget.NewText(i18n.T(title, call.ItemNumber), widget.StyleStrong),
-		widget.NewText(display.JoinWithDots(display.MeetingAndItem(call.MeetingTitle, ""), i18n.T("guests.called_at", datefmt.Time(call.Since.Local()))), widget.StyleSecondary),
+		widget.NewText(
+			display.JoinWithDots(
+				display.MeetingAndItem(call.MeetingTitle, ""),
+				i18n.T("guests.called_at", datefmt.Time(call.Since.Local())),
+			),
+			widget.StyleSecondary,
+		),
 		widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("guests.i_am_in"), widget.ButtonTinted, accept),
 			widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone),

@@ -15,7 +15,13 @@ import (
 // entering.
 func TestGuestCallPrompt(t *testing.T) {
 	f := screentest.SignedInFake()
-	to := rollcall.RequestForGuestToEnter{Meeting: "m", Item: "i3", ItemNumber: "3", FormOfAddress: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	to := rollcall.RequestForGuestToEnter{
+		Meeting:       "m",
+		Item:          "i3",
+		ItemNumber:    "3",
+		FormOfAddress: meeting.SirMadam,
+		Since:         time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local),
+	}
 	f.GuestCall = to
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.AssertScreenshot("called-tablet")

@@ -19,7 +19,12 @@ import (
 
 // OpenRecusals shows the page on which recusals are recorded and withdrawn.
 func (a *Area) OpenRecusals(meetingID string) {
-	v := &recusalsPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), reason: input.NewTextField(i18n.T("chair.reason"), "")}
+	v := &recusalsPage{
+		Area:      a,
+		meetingID: meetingID,
+		scroll:    pane.NewScroll(),
+		reason:    input.NewTextField(i18n.T("chair.reason"), ""),
+	}
 	v.draft = pane.NewDraft(a.Shell.Drafts, "recusal/"+meetingID, v.reason)
 	v.reason.OnCancelled = a.Shell.Pop
 	a.Shell.Push(v)
@@ -91,8 +96,14 @@ func (v *recusalsPage) formObjects() []fyne.CanvasObject {
 	declare := widget.NewButton(i18n.T("recusal.declare"), widget.ButtonFilled, v.declare)
 	declare.SetEnabled(person >= 0)
 	return []fyne.CanvasObject{widget.NewText(i18n.T("recusal.help"), widget.StyleSecondary),
-		input.NewDropDown(i18n.T("recusal.item"), itemOptions, item, func(i int) { v.item = items[i].ID; v.Shell.Refresh() }),
-		input.NewDropDown(i18n.T("desk.person_name"), personOptions, person, func(i int) { v.person = people[i].ID; v.Shell.Refresh() }),
+		input.NewDropDown(i18n.T("recusal.item"), itemOptions, item, func(i int) {
+			v.item = items[i].ID
+			v.Shell.Refresh()
+		}),
+		input.NewDropDown(i18n.T("desk.person_name"), personOptions, person, func(i int) {
+			v.person = people[i].ID
+			v.Shell.Refresh()
+		}),
 		v.reason, widget.DialogButtons(declare)}
 }
 

@@ -32,5 +32,8 @@ func TestRecusalNeedsAReasonAndCanBeWithdrawn(t *testing.T) {
 	s.TopView().(*recusalsPage).reason.SetText("Có góp vốn")
 	s.Tap(i18n.T("recusal.declare"))
 	s.Tap(i18n.T("recusal.withdraw"))
-	s.ExpectCommands(meeting.DeclareRecusal{Item: "i2", Person: "an", Reason: "Có góp vốn"}, meeting.WithdrawRecusal{Item: "i2", Person: "an"})
+	s.ExpectCommands(
+		meeting.DeclareRecusal{Item: "i2", Person: "an", Reason: "Có góp vốn"},
+		meeting.WithdrawRecusal{Item: "i2", Person: "an"},
+	)
 }

@@ -28,8 +28,15 @@ func (a *Area) Open(meetingID string) {
 }
 
 func (a *Area) newRollCallPage(meetingID string) *rollCallPage {
-	v := &rollCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), search: input.NewSearchField("desk.find_name"), table: table.New(attendeeColumns()...),
-		connected: map[string]bool{}, builtRows: map[meeting.PersonID]*builtRow{}}
+	v := &rollCallPage{
+		Area:      a,
+		meetingID: meetingID,
+		scroll:    pane.NewScroll(),
+		search:    input.NewSearchField("desk.find_name"),
+		table:     table.New(attendeeColumns()...),
+		connected: map[string]bool{},
+		builtRows: map[meeting.PersonID]*builtRow{},
+	}
 	v.search.OnChanged = func(string) { a.Shell.Refresh() }
 	v.search.OnCancelled = a.Shell.GoBack
 	v.search.OnWheel(v.scroll.Scrolled)
@@ -95,7 +102,11 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	top := v.Shell.Header(h)
 	a := v.attendanceView
 	if !a.MeetingExists {
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
+		return widget.NewTopMiddleBottomLayout(
+			top,
+			pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)),
+			nil,
+		)
 	}
 	objects := append(v.earlyNotice(), v.quorumSummary(), v.toolbar(inToolbar), v.table)
 	v.updateTable()
@@ -106,18 +117,31 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 		get := func(key, format string) fyne.CanvasObject {
 			return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { v.exportAttendanceList(format) }).WithIcon(icons.Download)
 		}
-		objects = append(objects, widget.WithPadding(0, 10, widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
+		objects = append(objects, widget.WithPadding(
+			0,
+			10,
+			widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx")),
+		))
 	}
 	pane.SetScrollContent(v.scroll, widget.WithPadding(16, 8, widget.Column(8, objects...)))
-	return widget.NewTopMiddleBottomLayout(top, widget.WithNotices(v.scroll, pane.BannerStack(v.Shell.StatusBanners(a.Status))), v.selectionFooter())
+	return widget.NewTopMiddleBottomLayout(
+		top,
+		widget.WithNotices(v.scroll, pane.BannerStack(v.Shell.StatusBanners(a.Status))),
+		v.selectionFooter(),
+	)
 }
 
 // earlyNotice says when the roll call opens, or is empty.
 func (v *rollCallPage) earlyNotice() []fyne.CanvasObject {
 	if m := v.attendanceView; m.CanStartNext {
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("attendance.of_ended", m.SittingNumber), i18n.T("attendance.start_next"), func() {
-			v.Shell.ShowErrorToast(v.Commands.Submit(v.meetingID, meeting.RecordPresence{As: attendance.Present, Sitting: m.SittingNumber + 1}))
-		})}
+		return []fyne.CanvasObject{
+			widget.NewBanner(widget.BannerInfo, i18n.T("attendance.of_ended", m.SittingNumber), i18n.T("attendance.start_next"), func() {
+				v.Shell.ShowErrorToast(v.Commands.Submit(v.meetingID, meeting.RecordPresence{
+					As:      attendance.Present,
+					Sitting: m.SittingNumber + 1,
+				}))
+			}),
+		}
 	}
 	if at := v.attendanceView.OpensAt; !at.IsZero() {
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("attendance.early", display.FormatDateTime(at)), "", nil)}
@@ -144,7 +168,10 @@ func (v *rollCallPage) headerActions() []fyne.CanvasObject {
 func (v *rollCallPage) quorumSummary() fyne.CanvasObject {
 	q := v.attendanceView.Quorum
 	if q.Members == 0 {
-		return widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount), widget.StyleHeading)
+		return widget.NewText(
+			i18n.T("attendance.present")+": "+strconv.Itoa(v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount),
+			widget.StyleHeading,
+		)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleHeading)}
 	if q.Needed > 0 {
@@ -155,7 +182,10 @@ func (v *rollCallPage) quorumSummary() fyne.CanvasObject {
 		objects = append(objects, v.quorumChip(), widget.NewText(source, widget.StyleSecondary))
 	}
 	if v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount > 0 {
-		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.attendanceView.StandInCount, v.attendanceView.OtherAttendeeCount), widget.StyleBody))
+		objects = append(objects, widget.NewText(
+			i18n.T("attendance.beside", v.attendanceView.StandInCount, v.attendanceView.OtherAttendeeCount),
+			widget.StyleBody,
+		))
 	}
 	return widget.NewWrappingRow(theme.Gap, objects...)
 }

@@ -168,6 +168,8 @@ func TestReasonForAnAbsenceKeepsTheStandIn(t *testing.T) {
 	for _, label := range []string{absent.Name, i18n.T("attendance.give_reason"), i18n.T("rsvp.away"), i18n.T("common.save")} {
 		s.Tap(label)
 	}
-	s.ExpectCommands(devicetest.Call(devicetest.Submitted{Meeting: "m",
-		Command: meeting.GiveRSVP{Person: absent.ID, Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải", Reason: i18n.T("rsvp.away")}}))
+	s.ExpectCommands(devicetest.Call(devicetest.Submitted{
+		Meeting: "m",
+		Command: meeting.GiveRSVP{Person: absent.ID, Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải", Reason: i18n.T("rsvp.away")},
+	}))
 }

@@ -66,7 +66,13 @@ func (v *seatingPage) Model() any {
 	if v.zoomedSeatNumber > len(v.seatsView.Seats) {
 		v.zoomedSeatNumber = 0
 	}
-	return seatingModel{v.seatsView, v.selectedPerson.ID, v.zoomedSeatNumber, v.Shell.Host.Stack.Object().Size().Width, i18n.CurrentLanguage()}
+	return seatingModel{
+		v.seatsView,
+		v.selectedPerson.ID,
+		v.zoomedSeatNumber,
+		v.Shell.Host.Stack.Object().Size().Width,
+		i18n.CurrentLanguage(),
+	}
 }
 
 func (v *seatingPage) Title() string { return i18n.T("seats.title") }
@@ -105,14 +111,22 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 		objects = slices.Concat(objects, []fyne.CanvasObject{v.buildLegend(), v.buildSeatingPlan()}, v.buildUnseated())
 	}
 	body := pane.FillScrollWithColumn(v.scroll, chart.SeatMapMaxWidth, objects...)
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), widget.WithNotices(body, pane.BannerStack(v.Shell.StatusBanners(s.Status))), v.buildFooter())
+	return widget.NewTopMiddleBottomLayout(
+		v.Shell.Header(h),
+		widget.WithNotices(body, pane.BannerStack(v.Shell.StatusBanners(s.Status))),
+		v.buildFooter(),
+	)
 }
 
 func (v *seatingPage) buildUnseated() []fyne.CanvasObject {
 	var rows []table.Row
 	for _, row := range v.seatsView.PeopleWithoutSeat {
 		p := row.Person
-		rows = append(rows, table.Row{ID: string(p.ID), Highlighted: p.ID == v.selectedPerson.ID, Cells: []table.Cell{{Text: p.Name}, {Text: p.FullPosition()}}})
+		rows = append(rows, table.Row{
+			ID:          string(p.ID),
+			Highlighted: p.ID == v.selectedPerson.ID,
+			Cells:       []table.Cell{{Text: p.Name}, {Text: p.FullPosition()}},
+		})
 	}
 	if len(rows) == 0 {
 		return nil
@@ -129,7 +143,12 @@ func (v *seatingPage) arrange(cmd meeting.ArrangeSeats) {
 }
 
 // translationKeysBySeatingShape maps each seating layout to its translation key.
-var translationKeysBySeatingShape = map[seating.Shape]string{seating.UShape: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
+var translationKeysBySeatingShape = map[seating.Shape]string{
+	seating.UShape: "seats.u",
+	seating.Round:  "seats.round",
+	seating.Rows:   "seats.rows",
+	seating.Hall:   "seats.hall",
+}
 
 // buildControls returns the choice of the layout, and the frequent actions. When a layout is chosen for the first time,
 // everybody is seated by rank. When it is changed later, each person keeps their seat number.
@@ -138,7 +157,10 @@ func (v *seatingPage) buildControls() []fyne.CanvasObject {
 	var options []input.MenuOption
 	var commands []meeting.ArrangeSeats
 	for _, shape := range seating.Shapes() {
-		options = append(options, input.MenuOption{Label: i18n.T(translationKeysBySeatingShape[shape]), Detail: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount()))})
+		options = append(options, input.MenuOption{
+			Label:  i18n.T(translationKeysBySeatingShape[shape]),
+			Detail: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount())),
+		})
 		commands = append(commands, meeting.ArrangeSeats{Shape: shape, ByPrecedence: s.Shape == seating.NoSeatingPlan})
 	}
 	if s.HallHasSeatMap {
@@ -170,7 +192,11 @@ func (v *seatingPage) buildControls() []fyne.CanvasObject {
 func (v *seatingPage) menu() (out []widget.MenuItem) {
 	s := v.seatsView
 	if s.Shape != seating.NoSeatingPlan {
-		ask := widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), YesLabel: i18n.T("seats.by_precedence"), NoLabel: i18n.T("common.cancel")}
+		ask := widget.Confirmation{
+			Title:    i18n.T("seats.by_precedence_ask"),
+			YesLabel: i18n.T("seats.by_precedence"),
+			NoLabel:  i18n.T("common.cancel"),
+		}
 		out = append(out, widget.MenuItem{Icon: icons.Users, Label: ask.YesLabel, Run: func() {
 			v.Shell.Confirm(ask, func() { v.arrange(meeting.ArrangeSeats{Shape: s.Shape, ByPrecedence: true}) })
 		}})
@@ -188,7 +214,12 @@ func (v *seatingPage) hallAction(labelKey string, icon icons.Name, plan seating.
 	if hall.Name == "" {
 		return nil
 	}
-	ask := widget.Confirmation{Title: i18n.JoinWithDots(i18n.T(labelKey), hall.Name), HelpText: i18n.T("seats.hall_help"), YesLabel: i18n.T("common.yes"), NoLabel: i18n.T("common.cancel")}
+	ask := widget.Confirmation{
+		Title:    i18n.JoinWithDots(i18n.T(labelKey), hall.Name),
+		HelpText: i18n.T("seats.hall_help"),
+		YesLabel: i18n.T("common.yes"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
 	return []widget.MenuItem{{Icon: icon, Label: i18n.T(labelKey), Run: func() {
 		v.Shell.Confirm(ask, func() {
 			v.Shell.Host.Send(protocol.SaveHall.With(hall).Call, func(err error) {
@@ -250,8 +281,14 @@ func (v *seatingPage) buildSeatingPlan() fyne.CanvasObject {
 		if x < 0.5-1e-6 || y < 0.5-1e-6 || x > across-0.5+1e-6 || y > down-0.5+1e-6 {
 			continue
 		}
-		seats = append(seats, chart.Seat{X: float32(x), Y: float32(y), Number: s.Number, Name: s.Person.Name, State: display.SeatState(s),
-			Selected: v.selectedPerson.ID != "" && s.Person.ID == v.selectedPerson.ID})
+		seats = append(seats, chart.Seat{
+			X:        float32(x),
+			Y:        float32(y),
+			Number:   s.Number,
+			Name:     s.Person.Name,
+			State:    display.SeatState(s),
+			Selected: v.selectedPerson.ID != "" && s.Person.ID == v.selectedPerson.ID,
+		})
 	}
 	return chart.NewSeatMap(float32(across), float32(down), seats, v.onSeatTapped)
 }
@@ -285,12 +322,23 @@ func (v *seatingPage) onSeatTapped(seatNumber int, tooSmall bool) {
 	case v.selectedPerson.ID != "":
 		who := v.selectedPerson.ID
 		v.selectedPerson = device.PersonRow{}
-		v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.AssignSeat{Person: who, Seat: seatNumber, ExpectedOccupant: seat.Person.ID}))
+		v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.AssignSeat{
+			Person:           who,
+			Seat:             seatNumber,
+			ExpectedOccupant: seat.Person.ID,
+		}))
 	case seat.Person.ID == "":
 	case v.seatsView.CanAssignSeats:
 		v.selectPerson(seat.Person)
 	default:
-		widget.NewDialog(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.FullPosition(), widget.StyleBody)), 420).ShowOn(v.Shell.Window.Canvas())
+		widget.NewDialog(
+			widget.Column(
+				8,
+				widget.NewText(seat.Person.Name, widget.StyleHeading),
+				widget.NewText(seat.Person.FullPosition(), widget.StyleBody),
+			),
+			420,
+		).ShowOn(v.Shell.Window.Canvas())
 	}
 }
 
@@ -307,7 +355,10 @@ func (v *seatingPage) buildFooter() fyne.CanvasObject {
 		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.ButtonTinted, do).WithIcon(icon))
 	}
 	if v.zoomedSeatNumber > 0 {
-		add("seats.whole", icons.ZoomOut, func() { v.zoomedSeatNumber = 0; v.Shell.Update() })
+		add("seats.whole", icons.ZoomOut, func() {
+			v.zoomedSeatNumber = 0
+			v.Shell.Update()
+		})
 	}
 	who := v.selectedPerson.ID
 	if who == "" {
@@ -323,5 +374,9 @@ func (v *seatingPage) buildFooter() fyne.CanvasObject {
 		})
 	}
 	add("common.cancel", icons.CornerUpLeft, func() { v.selectPerson(device.PersonRow{}) })
-	return widget.WithPadding(16, 12, widget.Column(10, widget.NewText(i18n.T("seats.where", v.selectedPerson.Name), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, buttons...)))
+	return widget.WithPadding(16, 12, widget.Column(
+		10,
+		widget.NewText(i18n.T("seats.where", v.selectedPerson.Name), widget.StyleHeading),
+		widget.NewWrappingRow(theme.Gap, buttons...),
+	))
 }

@@ -24,8 +24,12 @@ import (
 	"phonghop/shared/domain/seating"
 )
 
-var sampleAttendeeNames = []string{"Nguyễn Văn Minh", "Trần Thị Phương An", "Lê Quốc Bình", "Phạm Thị Chi", "Hoàng Tiến Dũng", "Đặng Thị Hòa", "Vũ Đức Giang",
-	"Bùi Thị Thu Hà", "Đỗ Minh Khôi", "Ngô Thanh Lâm", "Hồ Xuân Nam", "Dương Thị Oanh", "Lý Hồng Phúc", "Phan Nhật Quang", "Trịnh Thị Sen", "Mai Văn Tú", "Cao Thị Uyên"}
+var sampleAttendeeNames = []string{
+	"Nguyễn Văn Minh", "Trần Thị Phương An", "Lê Quốc Bình", "Phạm Thị Chi", "Hoàng Tiến Dũng", "Đặng Thị Hòa",
+	"Vũ Đức Giang",
+	"Bùi Thị Thu Hà", "Đỗ Minh Khôi", "Ngô Thanh Lâm", "Hồ Xuân Nam", "Dương Thị Oanh", "Lý Hồng Phúc",
+	"Phan Nhật Quang", "Trịnh Thị Sen", "Mai Văn Tú", "Cao Thị Uyên",
+}
 
 // fakeWithSeating returns a function that creates a Fake with a seating plan. The plan has the given number of seats,
 // and only the last two are free.
@@ -33,12 +37,27 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 	return func() *screentest.Fake {
 		f := screentest.FakeWithAttendance(canSeat)
 		room := seating.NewLayout(shape, seats)
-		f.SeatsView = rollcall.SeatsView{MeetingExists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
-			PeopleWithoutSeat: []rollcall.SeatRow{{Person: device.PersonRow{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}, Presence: attendance.Present}}}
+		f.SeatsView = rollcall.SeatsView{
+			MeetingExists:  true,
+			Shape:          shape,
+			Width:          room.Width,
+			Height:         room.Height,
+			CanAssignSeats: canSeat,
+			PeopleWithoutSeat: []rollcall.SeatRow{
+				{
+					Person:   device.PersonRow{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"},
+					Presence: attendance.Present,
+				},
+			},
+		}
 		for i, at := range room.Seats {
 			row := rollcall.SeatRow{Number: i + 1, Location: at}
 			if i < seats-2 {
-				row.Person = device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i+1)), Name: sampleAttendeeNames[i%len(sampleAttendeeNames)], Position: "Ủy viên Ủy ban nhân dân"}
+				row.Person = device.PersonRow{
+					ID:       meeting.PersonID(fmt.Sprint("p", i+1)),
+					Name:     sampleAttendeeNames[i%len(sampleAttendeeNames)],
+					Position: "Ủy viên Ủy ban nhân dân",
+				}
 				row.Presence = []attendance.Presence{attendance.Present, attendance.Present, attendance.Present, "", attendance.Absent}[i%5]
 				row.IsSpeaking = i == 5
 			}
@@ -69,7 +88,15 @@ func seatingCases() []screentest.Case {
 	onWall := func(shape seating.Shape, seats int) func() *screentest.Fake {
 		return func() *screentest.Fake {
 			f := fakeWithSeating(shape, seats, false)()
-			f.ProjectorView = chair.ProjectorView{Meeting: "m", Title: f.MeetingView.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.SeatsView, SpeakerName: sampleAttendeeNames[5], Now: screentest.SampleMeetingTime}
+			f.ProjectorView = chair.ProjectorView{
+				Meeting:     "m",
+				Title:       f.MeetingView.Title,
+				Phase:       meeting.Open,
+				Mode:        meeting.ProjectorSeats,
+				Seats:       f.SeatsView,
+				SpeakerName: sampleAttendeeNames[5],
+				Now:         screentest.SampleMeetingTime,
+			}
 			return f
 		}
 	}
@@ -82,7 +109,13 @@ func seatingCases() []screentest.Case {
 		{"seats-none-vi", none, screentest.VietnameseOptions(1), screentest.TabletSize, open},
 		{"seats-vi", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(1), screentest.TabletSize, open},
 		{"seats-chosen-vi", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(1), screentest.TabletSize, chosen},
-		{"seats-chair-en-dark", fakeWithSeating(seating.Round, 19, false), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, open},
+		{
+			"seats-chair-en-dark",
+			fakeWithSeating(seating.Round, 19, false),
+			screentest.EnglishOptions(theme.Dark),
+			screentest.TabletSize,
+			open,
+		},
 		{"seats-rows-vi-upright", fakeWithSeating(seating.Rows, 45, true), screentest.VietnameseOptions(1), upright, open},
 		{"seats-vi-phone", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(1), screentest.PhoneSize, open},
 		{"seats-near-vi-phone", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(1), screentest.PhoneSize, near},

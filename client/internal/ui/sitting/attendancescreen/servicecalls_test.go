@@ -19,7 +19,9 @@ func TestServiceCallsAppearOnTheAttendancePage(t *testing.T) {
 	f.RequestsView = screentest.FakeWithServiceCalls(true).RequestsView
 	s.Update()
 	waiting := i18n.N("service.waiting", len(f.RequestsView.OpenRequests))
-	if !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool { return strings.Contains(e.Text, waiting) }) {
+	if !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool {
+		return strings.Contains(e.Text, waiting)
+	}) {
 		t.Fatal("the requests are not visible")
 	}
 	s.Tap(i18n.T("common.open"))

@@ -18,11 +18,23 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 func screenCases() []screentest.Case {
 	return append(seatingCases(), []screentest.Case{
 		{"recusals-vi-phone", fakeWithRecusal, screentest.VietnameseOptions(1), screentest.PhoneSize, openRecusals},
-		{"attendance-vi", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { areaUnderTest(s).Open("m") }},
+		{
+			"attendance-vi",
+			func() *screentest.Fake { return screentest.FakeWithAttendance(true) },
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(s *screentest.Harness) { areaUnderTest(s).Open("m") },
+		},
 		{"attendance-laptop-saved", fakeWithManyAttendees, screentest.VietnameseOptions(1), laptopWindowSize, func(s *screentest.Harness) {
 			areaUnderTest(s).Open("m")
 			s.ShowSuccessWithAction("Đã lưu “diem-danh.pdf”.", "Mở tệp", func() {})
 		}},
-		{"attendance-phone-en-dark", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness) { areaUnderTest(s).Open("m") }},
+		{
+			"attendance-phone-en-dark",
+			func() *screentest.Fake { return screentest.FakeWithAttendance(true) },
+			screentest.EnglishOptions(theme.Dark),
+			screentest.PhoneSize,
+			func(s *screentest.Harness) { areaUnderTest(s).Open("m") },
+		},
 	}...)
 }

@@ -24,7 +24,15 @@ type agendaRow struct {
 }
 
 func newAgendaRow(i agenda.ItemRow) agendaRow {
-	r := agendaRow{ID: i.ID, Number: i.Number, Title: itemTitle(i), IsCurrent: i.IsCurrent, IsDone: i.State == meeting.Done, Restricted: i.Restricted, IsSubItem: i.Parent != ""}
+	r := agendaRow{
+		ID:         i.ID,
+		Number:     i.Number,
+		Title:      itemTitle(i),
+		IsCurrent:  i.IsCurrent,
+		IsDone:     i.State == meeting.Done,
+		Restricted: i.Restricted,
+		IsSubItem:  i.Parent != "",
+	}
 	used := wholeMinutes(i.UsedTime)
 	planned := wholeMinutes(i.PlannedTime)
 	switch {
@@ -57,8 +65,14 @@ func (s *Screen) openAgenda() {
 	}
 	for _, i := range v.Items {
 		r := newAgendaRow(i)
-		data := widget.CardData{Badge: widget.Badge{Text: r.Number, IsCurrent: r.IsCurrent, ShowsCheckMark: r.IsDone}, Title: r.Title, Subtitle: r.Subtitle,
-			Selected: r.IsCurrent, Compact: true, ClampsTitle: true}
+		data := widget.CardData{
+			Badge:       widget.Badge{Text: r.Number, IsCurrent: r.IsCurrent, ShowsCheckMark: r.IsDone},
+			Title:       r.Title,
+			Subtitle:    r.Subtitle,
+			Selected:    r.IsCurrent,
+			Compact:     true,
+			ClampsTitle: true,
+		}
 		if r.Restricted && i.Title != "" {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock)}
 		}

@@ -108,15 +108,35 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		do   func(t *testing.T, c fyne.Canvas)
 		want any
 	}{
-		{"next", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.next_item", 3)) }, "do next i3"},
-		{"open", viewOfPublishedMeeting(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.open_meeting")) }, "do open "},
+		{
+			"next",
+			viewOfMeetingInProgress(),
+			func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.next_item", 3)) },
+			"do next i3",
+		},
+		{
+			"open",
+			viewOfPublishedMeeting(),
+			func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.open_meeting")) },
+			"do open ",
+		},
 		{"open with few", noQuorumView(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.open_meeting"))
 			pressButton(t, c, i18n.T("attendance.open_anyway"))
 		}, []any{meeting.RecordPresence{As: attendance.Present}, "do open "}},
-		{"undo opening", viewAfterOpeningMeeting(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, forSitting(meeting.EndSitting{Undo: true})},
+		{
+			"undo opening",
+			viewAfterOpeningMeeting(),
+			func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) },
+			forSitting(meeting.EndSitting{Undo: true}),
+		},
 		{"undo", viewAfterMovingToNextItem(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "go back"},
-		{"take the chair", viewOfDeputyChair(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("alone.preside")) }, "pass chair to tuan"},
+		{
+			"take the chair",
+			viewOfDeputyChair(),
+			func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("alone.preside")) },
+			"pass chair to tuan",
+		},
 		{"wish", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.wishes", 2))
 			pressButton(t, c, i18n.T("chair.invite"))
@@ -127,7 +147,12 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 			pressButton(t, c, i18n.T("chair.decline"))
 		},
 			meeting.CancelPresenterRequest{Item: "i2", Person: "bao"}},
-		{"roll call", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.present", 17, 19)) }, "roll call"},
+		{
+			"roll call",
+			viewOfMeetingInProgress(),
+			func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.present", 17, 19)) },
+			"roll call",
+		},
 		{"document", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			openItemPage(t, c, third)
 			openCard(t, c, "Tờ trình")
@@ -256,7 +281,12 @@ func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 
 func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
+	v.NextStep = chair.Step{
+		Kind:                chair.StepCloseMeeting,
+		LabelTranslationKey: "chair.close_meeting",
+		NeedsConfirmation:   true,
+		Enabled:             true,
+	}
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.close_meeting"))
 		pressButton(t, c, i18n.T("common.cancel"))
@@ -318,7 +348,9 @@ func TestRefreshUpdatesElapsedTimes(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		r.view.Items[1].UsedTime += 7 * time.Minute
 		s.shell.Update()
-		if !slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == i18n.T("agenda.minutes_used", 25, 30) }) {
+		if !slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool {
+			return x.Text() == i18n.T("agenda.minutes_used", 25, 30)
+		}) {
 			t.Error("the used time stands still")
 		}
 	})

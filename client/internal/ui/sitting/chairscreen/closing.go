@@ -29,20 +29,32 @@ func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widg
 		case i.State == meeting.Suspended:
 			suspended = append(suspended, i)
 		}
-		if (i.IsCurrent || i.State == meeting.Done || i.State == meeting.Suspended) && slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided }) {
+		if (i.IsCurrent || i.State == meeting.Done || i.State == meeting.Suspended) &&
+			slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided }) {
 			undecided = append(undecided, i)
 		}
 		if i.Conclusion.Text != "" && i.Conclusion.ApprovedAt.IsZero() {
 			unapproved = append(unapproved, i)
 		}
 	}
-	help := i18n.Join("\n\n", briefItemList(i18n.T("chair.close_not_opened"), waiting), briefItemList(i18n.T("chair.close_suspended"), suspended),
-		briefItemList(i18n.T("chair.close_undecided"), undecided), briefItemList(i18n.T("chair.close_unapproved"), unapproved), i18n.T("chair.close_help"))
+	help := i18n.Join(
+		"\n\n",
+		briefItemList(i18n.T("chair.close_not_opened"), waiting),
+		briefItemList(i18n.T("chair.close_suspended"), suspended),
+		briefItemList(i18n.T("chair.close_undecided"), undecided),
+		briefItemList(i18n.T("chair.close_unapproved"), unapproved),
+		i18n.T("chair.close_help"),
+	)
 	if earlierQuestions > 0 {
 		help = i18n.Join("\n\n", i18n.T("chair.close_questions", earlierQuestions), help)
 	}
-	return widget.Confirmation{Title: i18n.T("chair.close_ask"), HelpText: help, YesLabel: i18n.T("chair.close_meeting"),
-		NoLabel: i18n.T("common.cancel"), Destructive: true}
+	return widget.Confirmation{
+		Title:       i18n.T("chair.close_ask"),
+		HelpText:    help,
+		YesLabel:    i18n.T("chair.close_meeting"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	}
 }
 
 // briefItemList returns the heading with the items below it, or "" if there are no items.

@@ -42,10 +42,18 @@ func TestCloseMeetingDialogListsUnfinishedItems(t *testing.T) {
 		"nothing open":        {finished, ""},
 		"sub-item is running": {inSubItem, ""},
 		"many items":          {long, "Chưa họp:\nCác nội dung 3, 5, 6, 7\n\n"},
-		"all kinds": {viewWithUnfinishedItems(), "Chưa họp:\nNội dung 5\n6. Kết luận phiên họp\n\nĐang tạm dừng:\n3. Tờ trình về việc ban hành Nghị…\n\n" +
-			"Kết luận còn là dự thảo:\n1. Báo cáo tình hình kinh tế…\n\n"},
+		"all kinds": {
+			viewWithUnfinishedItems(),
+			"Chưa họp:\nNội dung 5\n6. Kết luận phiên họp\n\nĐang tạm dừng:\n3. Tờ trình về việc ban hành Nghị…\n\n" +
+				"Kết luận còn là dự thảo:\n1. Báo cáo tình hình kinh tế…\n\n",
+		},
 	} {
-		c.view.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
+		c.view.NextStep = chair.Step{
+			Kind:                chair.StepCloseMeeting,
+			LabelTranslationKey: "chair.close_meeting",
+			NeedsConfirmation:   true,
+			Enabled:             true,
+		}
 		for button, open := range map[string]func(*Screen){"main button": runNextStep, "more actions": (*Screen).confirmCloseMeeting} {
 			t.Run(name+", "+button, func(t *testing.T) {
 				runWithConsole(t, c.view, func(t *testing.T, _ *fakeConsoleServices, s *Screen, canvas fyne.Canvas) {

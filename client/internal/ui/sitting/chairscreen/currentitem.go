@@ -132,7 +132,8 @@ func (s *Screen) buildPresentationPanel() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(seen, widget.StyleBody))
 	}
 	objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(who, widget.ChipAccent).WithIcon(icons.Presentation),
-		widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users)))
+		widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).
+			WithIcon(icons.Users)))
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 

@@ -19,7 +19,10 @@ import (
 // names of maximum length.
 func viewWithLongestTexts(items int) chair.ConsoleView {
 	v := longAgendaView()
-	titles := []string{strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10)), strings.Repeat("ượng", 125)}
+	titles := []string{
+		strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10)),
+		strings.Repeat("ượng", 125),
+	}
 	name := strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
 	for n := len(v.Items); n < items; n++ {
 		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n+1), fmt.Sprint(n+1), "", meeting.Waiting, 0, 999))
@@ -73,7 +76,12 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 			t.Run(p.name+" "+d.String(), func(t *testing.T) {
 				i18n.SetLanguage(d.Language)
 				defer i18n.SetLanguage(i18n.Vietnamese)
-				s, c := showConsole(t, &fakeConsoleServices{view: viewWithLongestTexts(p.items)}, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
+				s, c := showConsole(
+					t,
+					&fakeConsoleServices{view: viewWithLongestTexts(p.items)},
+					theme.Options{Mode: theme.Light, Scale: d.Scale},
+					fyne.NewSize(360, 640),
+				)
 				p.then(s)
 				d.CheckLayout(t, c, s.shell.Update)
 			})

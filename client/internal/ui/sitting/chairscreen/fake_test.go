@@ -96,22 +96,53 @@ func (f *fakeConsoleServices) GiveFloor(_ string, who meeting.PersonID, _ bool) 
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
-var translationKeysByItemState = map[meeting.ItemState]string{meeting.Waiting: "agenda.planned", meeting.Running: "agenda.running", meeting.Suspended: "agenda.paused",
-	meeting.Done: "agenda.done", meeting.Postponed: "agenda.postponed", meeting.Withdrawn: "agenda.withdrawn"}
+var translationKeysByItemState = map[meeting.ItemState]string{
+	meeting.Waiting:   "agenda.planned",
+	meeting.Running:   "agenda.running",
+	meeting.Suspended: "agenda.paused",
+	meeting.Done:      "agenda.done",
+	meeting.Postponed: "agenda.postponed",
+	meeting.Withdrawn: "agenda.withdrawn",
+}
 
 func newItemRow(itemID, number, title string, state meeting.ItemState, usedMinutes, plannedMinutes int) agenda.ItemRow {
-	return agenda.ItemRow{ID: meeting.ItemID(itemID), Number: number, Title: title, State: state, StateTranslationKey: translationKeysByItemState[state], IsCurrent: state == meeting.Running,
-		UsedTime: time.Duration(usedMinutes) * time.Minute, PlannedTime: time.Duration(plannedMinutes) * time.Minute, CanReadDocuments: true,
-		Documents: []agenda.DocumentRow{{ID: "d1", Title: "Tờ trình"}}}
+	return agenda.ItemRow{
+		ID:                  meeting.ItemID(itemID),
+		Number:              number,
+		Title:               title,
+		State:               state,
+		StateTranslationKey: translationKeysByItemState[state],
+		IsCurrent:           state == meeting.Running,
+		UsedTime:            time.Duration(usedMinutes) * time.Minute,
+		PlannedTime:         time.Duration(plannedMinutes) * time.Minute,
+		CanReadDocuments:    true,
+		Documents:           []agenda.DocumentRow{{ID: "d1", Title: "Tờ trình"}},
+	}
 }
 
 // viewOfMeetingInProgress returns a meeting whose second item is running.
 func viewOfMeetingInProgress() chair.ConsoleView {
 	opened := time.Date(2026, 11, 23, 8, 5, 0, 0, time.Local)
-	v := chair.ConsoleView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
-		MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Open,
-			PhaseTranslationKey: "meetings.open", OpenedAt: opened, Now: opened.Add(72 * time.Minute), PresidingName: "Nguyễn Văn Minh", CurrentItem: "i2", IsChair: true,
-			Me: meeting.Participant{Person: "minh", Name: "Nguyễn Văn Minh"}, Status: agenda.Status{ConnState: session.ConnLive}}}
+	v := chair.ConsoleView{
+		Quorum: rollcall.Quorum{
+			Quorum:       attendance.Quorum{Members: 19, Present: 17, Needed: 13},
+			RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)",
+		},
+		MeetingView: agenda.MeetingView{
+			ID:                  "m",
+			Exists:              true,
+			Title:               "Phiên họp thường kỳ tháng 11",
+			Phase:               meeting.Open,
+			PhaseTranslationKey: "meetings.open",
+			OpenedAt:            opened,
+			Now:                 opened.Add(72 * time.Minute),
+			PresidingName:       "Nguyễn Văn Minh",
+			CurrentItem:         "i2",
+			IsChair:             true,
+			Me:                  meeting.Participant{Person: "minh", Name: "Nguyễn Văn Minh"},
+			Status:              agenda.Status{ConnState: session.ConnLive},
+		},
+	}
 	v.Items = []agenda.ItemRow{
 		newItemRow("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", meeting.Done, 42, 40),
 		newItemRow("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", meeting.Running, 18, 30),
@@ -127,9 +158,19 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 	v.Items[4].Restricted = true
 	v.Items[4].CanReadDocuments = false
 	v.Items[4].Documents = nil
-	v.Presenting = agenda.PresentationView{DocumentTitle: "Tờ trình 12/TTr-STC", PageCount: 27, PresenterName: "Lê Thu Hà",
-		Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}}
-	v.NextStep = chair.Step{Kind: chair.StepNextItem, LabelTranslationKey: "chair.next_item", LabelArgs: []string{"3"}, Item: "i3", Enabled: true}
+	v.Presenting = agenda.PresentationView{
+		DocumentTitle: "Tờ trình 12/TTr-STC",
+		PageCount:     27,
+		PresenterName: "Lê Thu Hà",
+		Position:      agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}},
+	}
+	v.NextStep = chair.Step{
+		Kind:                chair.StepNextItem,
+		LabelTranslationKey: "chair.next_item",
+		LabelArgs:           []string{"3"},
+		Item:                "i3",
+		Enabled:             true,
+	}
 	v.Followers = session.FollowerCounts{Following: 15, NotFollowing: 2}
 	v.PresenterRequests = []chair.PresenterRequest{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
 		{Person: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Y tế"}}
@@ -204,7 +245,11 @@ func longAgendaView() chair.ConsoleView {
 		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n), fmt.Sprint(n), longTitle, meeting.Waiting, 0, 15))
 	}
 	for n := range 12 {
-		v.PresenterRequests = append(v.PresenterRequests, chair.PresenterRequest{Person: meeting.PersonID(fmt.Sprint("p", n)), Name: "Nguyễn Hoàng Phương Thảo", Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố"})
+		v.PresenterRequests = append(v.PresenterRequests, chair.PresenterRequest{
+			Person:   meeting.PersonID(fmt.Sprint("p", n)),
+			Name:     "Nguyễn Hoàng Phương Thảo",
+			Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố",
+		})
 	}
 	v.Status.ConnState = session.ConnOffline
 	return v
@@ -267,5 +312,8 @@ func (f *fakeConsoleServices) PresenterCandidates(string) []device.PersonRow {
 	if f.view.CurrentItem == "" || !f.view.CanSetProjectorMode {
 		return nil
 	}
-	return []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
+	return []device.PersonRow{
+		{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"},
+		{ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
+	}
 }

@@ -50,8 +50,15 @@ type floorSection struct {
 
 // newFloorSection creates the speaker queue section for a meeting. onResult receives the result of each command.
 func newFloorSection(actions SpeakerQueueService, commands device.Submitter, meetingID string, onResult func(error)) *floorSection {
-	return &floorSection{service: actions, commands: commands, meetingID: meetingID, onResult: onResult,
-		component: pane.NewComponent(), questions: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+	return &floorSection{
+		service:          actions,
+		commands:         commands,
+		meetingID:        meetingID,
+		onResult:         onResult,
+		component:        pane.NewComponent(),
+		questions:        pane.NewComponent(),
+		speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock),
+	}
 }
 
 func (c *floorSection) submit(cmd meeting.Command) error { return c.commands.Submit(c.meetingID, cmd) }
@@ -96,7 +103,9 @@ func (c *floorSection) build() fyne.CanvasObject {
 	if v.Item == "" || !v.CanAddSpeakers {
 		return nil
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
+	objects := []fyne.CanvasObject{
+		widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
+	}
 	objects = append(objects, c.buildCurrentSpeaker()...)
 	enter := widget.NewButton(i18n.T("floor.enter"), widget.ButtonTinted, c.openAddSpeakerPage).WithIcon(icons.Plus)
 	more := widget.NewButton(i18n.T("floor.options"), widget.ButtonPlain, c.openQueueOptions).WithIcon(icons.Ellipsis)
@@ -117,9 +126,17 @@ func (c *floorSection) buildCurrentSpeaker() []fyne.CanvasObject {
 		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.AccentColor)), c.speakerTimerChip),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.FullPosition(), widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.ButtonTinted, func() { c.showCommandResult(c.service.EndSpeech(c.meetingID, s.ID)) })}
+		buttons := []fyne.CanvasObject{
+			widget.NewButton(i18n.T("floor.end"), widget.ButtonTinted, func() {
+				c.showCommandResult(c.service.EndSpeech(c.meetingID, s.ID))
+			}),
+		}
 		if s.HasTimeLimit() {
-			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechTimeExtension/time.Minute)), widget.ButtonTinted, func() { c.showCommandResult(c.service.ExtendSpeakingTime(c.meetingID, speechTimeExtension)) }))
+			buttons = append(buttons, widget.NewButton(
+				i18n.T("floor.extend", int(speechTimeExtension/time.Minute)),
+				widget.ButtonTinted,
+				func() { c.showCommandResult(c.service.ExtendSpeakingTime(c.meetingID, speechTimeExtension)) },
+			))
 		}
 		out = append(out, widget.NewWrappingRow(8, buttons...))
 	}
@@ -137,8 +154,14 @@ func (c *floorSection) buildQueue() []fyne.CanvasObject {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor && next.ID != v.Speaker.ID { // somebody raising a point of order may also be next
-		out = append(out, widget.NewButton(i18n.T("floor.invite", addressedName(next.FormOfAddress, next.PersonRow)), widget.ButtonTinted, func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) }).
-			WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
+		out = append(out,
+			widget.NewButton(
+				i18n.T("floor.invite", addressedName(next.FormOfAddress, next.PersonRow)),
+				widget.ButtonTinted,
+				func() { c.showCommandResult(c.service.GiveFloor(c.meetingID, next.ID, false)) },
+			).
+				WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard(),
+		)
 	}
 	for i, w := range v.Queue {
 		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.OpenWaitingSpeaker(w.ID, w.Kind) }))
@@ -147,7 +170,13 @@ func (c *floorSection) buildQueue() []fyne.CanvasObject {
 }
 
 func queueCardData(index int, entry speakers.WaitingSpeaker) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(index + 1)}, Title: entry.Name, Subtitle: speakerDetails(entry), ShowChevron: true, Compact: true}
+	data := widget.CardData{
+		Badge:       widget.Badge{Text: i18n.FormatNumber(index + 1)},
+		Title:       entry.Name,
+		Subtitle:    speakerDetails(entry),
+		ShowChevron: true,
+		Compact:     true,
+	}
 	if entry.Kind != floor.NewPoint {
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(entry.Kind)), widget.ChipAccent)}
 	}

@@ -51,7 +51,10 @@ func (f *fakeSpeakerActions) SubmitTask(cmd task.Command) error {
 
 func (f *fakeSpeakerActions) Floor(string) speakers.SpeakerQueueView { return f.view }
 func (f *fakeSpeakerActions) SpeakerCandidates(string) []device.PersonRow {
-	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
+	return []device.PersonRow{
+		{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"},
+		{ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"},
+	}
 }
 func (f *fakeSpeakerActions) WithdrawRequestToSpeak(_ string, person meeting.PersonID, _ floor.Kind) error {
 	return f.record("drop %s", person)
@@ -76,9 +79,13 @@ func (f *fakeSpeakerActions) StartAnsweringQuestion(_ string, q floor.QuestionID
 
 // pendingQuestionView returns a view with one unanswered question.
 func pendingQuestionView() speakers.QuestionsView {
-	return speakers.QuestionsView{Enabled: true, Rows: []speakers.QuestionRow{{ID: "q1", CanStartAnswer: true,
-		Asker: device.PersonRow{ID: "anh", Name: "Phạm Thị Ngọc Ánh"}, Addressee: device.PersonRow{ID: "ha", Name: "Lê Thu Hà"},
-		Text: "Đề nghị cho biết vì sao tiến độ giải ngân vốn đầu tư công của thành phố đến nay mới đạt 52% kế hoạch, và giải pháp để hoàn thành trong quý IV?"}}}
+	return speakers.QuestionsView{Enabled: true, Rows: []speakers.QuestionRow{{
+		ID:             "q1",
+		CanStartAnswer: true,
+		Asker:          device.PersonRow{ID: "anh", Name: "Phạm Thị Ngọc Ánh"},
+		Addressee:      device.PersonRow{ID: "ha", Name: "Lê Thu Hà"},
+		Text:           "Đề nghị cho biết vì sao tiến độ giải ngân vốn đầu tư công của thành phố đến nay mới đạt 52% kế hoạch, và giải pháp để hoàn thành trong quý IV?",
+	}}}
 }
 
 // discussionView returns a view with one speaker and three people waiting.
@@ -86,13 +93,31 @@ func discussionView() speakers.SpeakerQueueView {
 	person := func(id, name, position string) device.PersonRow {
 		return device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}
 	}
-	return speakers.SpeakerQueueView{Item: "i2", QueueLength: 3, CanGiveFloor: true, CanAddSpeakers: true, TimeLimit: 5 * time.Minute,
-		Speaker: speakers.Speaker{PersonRow: person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"), SpeechClock: agenda.SpeechClock{Since: uitest.In(-100 * time.Second), Limit: 5 * time.Minute}},
+	return speakers.SpeakerQueueView{
+		Item:           "i2",
+		QueueLength:    3,
+		CanGiveFloor:   true,
+		CanAddSpeakers: true,
+		TimeLimit:      5 * time.Minute,
+		Speaker: speakers.Speaker{
+			PersonRow:   person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"),
+			SpeechClock: agenda.SpeechClock{Since: uitest.In(-100 * time.Second), Limit: 5 * time.Minute},
+		},
 		Queue: []speakers.WaitingSpeaker{
 			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.PointOfOrder},
-			{PersonRow: person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"), Kind: floor.NewPoint, Topic: "Vốn cho trạm y tế xã", SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute}},
-			{PersonRow: person("dung", "Hoàng Văn Dũng", "Giám đốc Sở Nông nghiệp và Môi trường"), Kind: floor.Reply, SpeakingStats: floor.SpeakingStats{Times: 1, Total: 90 * time.Second}},
-		}}
+			{
+				PersonRow:     person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"),
+				Kind:          floor.NewPoint,
+				Topic:         "Vốn cho trạm y tế xã",
+				SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute},
+			},
+			{
+				PersonRow:     person("dung", "Hoàng Văn Dũng", "Giám đốc Sở Nông nghiệp và Môi trường"),
+				Kind:          floor.Reply,
+				SpeakingStats: floor.SpeakingStats{Times: 1, Total: 90 * time.Second},
+			},
+		},
+	}
 }
 
 // viewWithOneQueuedSpeaker returns a view with no speaker and one person waiting.

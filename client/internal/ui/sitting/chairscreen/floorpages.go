@@ -38,11 +38,20 @@ func (c *floorSection) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Ki
 		return []any{w, at, c.view.CanGiveFloor}, at >= 0
 	}, func() fyne.CanvasObject {
 		w, at := c.findInQueue(person, kind)
-		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(speakerDetails(w), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{
+			widget.NewText(w.Name, widget.StyleHeading),
+			widget.NewText(speakerDetails(w), widget.StyleSecondary),
+		}
 		if c.view.CanGiveFloor {
 			objects = append(objects,
-				widget.NewButton(i18n.T("floor.invite_short"), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, false)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand),
-				widget.NewButton(i18n.T("floor.invite_present"), widget.ButtonTinted, func() { c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, true)) }).WithIcon(icons.Presentation))
+				widget.NewButton(i18n.T("floor.invite_short"), widget.ButtonFilled, func() {
+					c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, false))
+				}).
+					WithHeight(widget.ButtonHeightLarge).
+					WithIcon(icons.Hand),
+				widget.NewButton(i18n.T("floor.invite_present"), widget.ButtonTinted, func() {
+					c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, true))
+				}).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
 				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.ButtonTinted, func() {
@@ -50,7 +59,11 @@ func (c *floorSection) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Ki
 				}).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() { c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person, kind)) }).WithIcon(icons.X))
+		objects = append(objects,
+			widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() {
+				c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person, kind))
+			}).WithIcon(icons.X),
+		)
 		return pane.ActionsLayout(i18n.T("floor.title"), c.closeTopPage, objects...)
 	})
 }
@@ -61,7 +74,12 @@ func (c *floorSection) openAddSpeakerPage() {
 	c.pushPage(func() (any, bool) { return c.service.SpeakerCandidates(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.service.SpeakerCandidates(c.meetingID) {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), Compact: true},
+			objects = append(objects, widget.NewCard(widget.CardData{
+				Badge:    widget.Badge{Icon: icons.User},
+				Title:    p.Name,
+				Subtitle: p.FullPosition(),
+				Compact:  true,
+			},
 				func() {
 					c.closePagesAndShowResult(c.submit(meeting.RequestFloor{Item: c.view.Item, Person: p.ID, Type: floor.NewPoint}))
 				}))
@@ -80,7 +98,13 @@ var (
 // accepted.
 func (c *floorSection) openQueueOptions() {
 	c.pushPage(func() (any, bool) {
-		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.QueueClosed, c.view.ClockOnProjector, c.questionsView.Enabled}, c.view.CanGiveFloor
+		return []any{
+			c.view.SortOrder,
+			c.view.TimeLimit,
+			c.view.QueueClosed,
+			c.view.ClockOnProjector,
+			c.questionsView.Enabled,
+		}, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
 		v := c.view
 		orders := []string{i18n.T("floor.by_turn"), i18n.T("floor.by_precedence"), i18n.T("floor.by_least")}
@@ -93,7 +117,10 @@ func (c *floorSection) openQueueOptions() {
 			func(i int) { c.showCommandResult(c.submit(meeting.CloseSpeakerList{Item: c.view.Item, On: i == 1})) })
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleSecondary),
-			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) { c.service.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i]); c.showCommandResult(nil) }),
+			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) {
+				c.service.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i])
+				c.showCommandResult(nil)
+			}),
 			widget.NewText(i18n.T("floor.clock"), widget.StyleSecondary),
 			input.NewChoice([]string{i18n.T("floor.clock_off"), i18n.T("floor.clock_on")}, map[bool]int{true: 1}[v.ClockOnProjector],
 				func(i int) { c.showCommandResult(c.submit(meeting.SetSpeakerClock{On: i == 1})) }),

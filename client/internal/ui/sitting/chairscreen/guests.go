@@ -93,13 +93,19 @@ func guestNames(guests []rollcall.GuestRow) string {
 
 // openGuestListPage opens a page that lists each guest with their own button.
 func (s *Screen) openGuestListPage() {
-	s.pushPage(func() (any, bool) { return s.view.Guests, len(s.view.Guests.Rows) > 0 && s.view.Guests.CanCallIn }, func() fyne.CanvasObject {
-		v := s.view.Guests
-		var objects []fyne.CanvasObject
-		for _, g := range v.Rows {
-			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleBody), widget.NewText(g.FullPosition(), widget.StyleSecondary),
-				s.guestButton(guestActionsByPresence[presenceGroupOfGuest(g)], g)), widget.Divider())
-		}
-		return pane.FormLayout(i18n.T("guests.title", v.ItemNumber), s.closeTopPage, nil, objects...)
-	})
+	s.pushPage(
+		func() (any, bool) { return s.view.Guests, len(s.view.Guests.Rows) > 0 && s.view.Guests.CanCallIn },
+		func() fyne.CanvasObject {
+			v := s.view.Guests
+			var objects []fyne.CanvasObject
+			for _, g := range v.Rows {
+				objects = append(objects,
+					widget.Column(6, widget.NewText(g.Name, widget.StyleBody), widget.NewText(g.FullPosition(), widget.StyleSecondary),
+						s.guestButton(guestActionsByPresence[presenceGroupOfGuest(g)], g)),
+					widget.Divider(),
+				)
+			}
+			return pane.FormLayout(i18n.T("guests.title", v.ItemNumber), s.closeTopPage, nil, objects...)
+		},
+	)
 }

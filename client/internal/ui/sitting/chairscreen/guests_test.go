@@ -19,7 +19,10 @@ import (
 )
 
 func guestRow(personID, name, position string, presence attendance.Presence) rollcall.GuestRow {
-	return rollcall.GuestRow{PersonRow: device.PersonRow{ID: meeting.PersonID(personID), Name: name, Position: position}, Presence: presence}
+	return rollcall.GuestRow{
+		PersonRow: device.PersonRow{ID: meeting.PersonID(personID), Name: name, Position: position},
+		Presence:  presence,
+	}
 }
 
 // viewWithGuests returns a sitting with two guests outside, one called and one in the room.
@@ -40,7 +43,11 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 		for _, label := range []string{"Mời vào", "Đã vào", "Mời ra"} {
 			pressButton(t, c, label)
 		}
-		want := devicetest.Calls(meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"moi", "cho"}, As: attendance.CalledIntoRoom}, meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"den"}, As: attendance.Present}, meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"trong"}, As: attendance.Left})
+		want := devicetest.Calls(
+			meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"moi", "cho"}, As: attendance.CalledIntoRoom},
+			meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"den"}, As: attendance.Present},
+			meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"trong"}, As: attendance.Left},
+		)
 		if !slices.Equal(r.recordedCommands, want) {
 			t.Errorf("asked for %q, want %q", r.recordedCommands, want)
 		}

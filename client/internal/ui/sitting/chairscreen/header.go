@@ -41,7 +41,9 @@ func (s *Screen) refreshHeader() {
 	s.header.RebuildIfChanged(model, func() fyne.CanvasObject {
 		items := []widget.BarItem{headerButton(icons.List, long, short, s.openAgenda)}
 		if s.shell.IsTinyWidth() {
-			items = append(items, widget.BarItem{widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithoutLabel()})
+			items = append(items, widget.BarItem{
+				widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithoutLabel(),
+			})
 		} else if v.Exists && v.Phase != meeting.Draft && v.Phase != meeting.Closed {
 			items = append(items, s.attendanceChip())
 		}

@@ -16,7 +16,9 @@ func (s *Screen) openMoreActions() {
 			items = append(items, widget.MenuItem{Icon: icon, Label: label, Run: s.closingSheet(run)})
 		}
 	}
-	add(v.Alternative.Enabled && s.shell.IsCompact(), icons.ChevronRight, nextStepButtonLabel(v.Alternative), func() { s.runStep(v.Alternative) })
+	add(v.Alternative.Enabled && s.shell.IsCompact(), icons.ChevronRight, nextStepButtonLabel(v.Alternative), func() {
+		s.runStep(v.Alternative)
+	})
 	add(v.ItemToReturnTo.ID != "", icons.Undo2, i18n.T("chair.undo"), s.returnToItem)
 	add(v.CanUndoSittingOpening, icons.Undo2, i18n.T("chair.undo"), s.undoOpening)
 	_, label, action := s.chairRole()
@@ -27,7 +29,9 @@ func (s *Screen) openMoreActions() {
 	add(v.CanSetProjectorMode, icons.Tv, i18n.T("chair.wall_choose"), s.pickProjectorMode)
 	add(s.votes.VoteCount() > 0, icons.Vote, i18n.T("vote.chair.all", s.votes.VoteCount()), s.votes.OpenAllVotes)
 	add(len(v.Guests.Rows) > 0, icons.LogIn, i18n.T("guests.title", v.Guests.ItemNumber), s.openGuests)
-	add(s.currentConclusion().Revision > 0, icons.FileText, i18n.T("conclusion.title"), func() { s.links.OpenConclusion(s.meetingID, v.CurrentItem) })
+	add(s.currentConclusion().Revision > 0, icons.FileText, i18n.T("conclusion.title"), func() {
+		s.links.OpenConclusion(s.meetingID, v.CurrentItem)
+	})
 	add(v.CanHandOverChair, icons.UserCheck, i18n.T("chair.hand_over"), s.pickNewChair)
 	add(canChooseActingSecretaries(v), icons.Users, i18n.T("chair.secretaries"), s.openActingSecretaries)
 	add(v.CanEndSitting, icons.Clock, i18n.T("chair.end_sitting"), s.confirmEndSitting)

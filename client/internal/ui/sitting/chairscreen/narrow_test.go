@@ -21,7 +21,12 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 				t.Run(name, func(t *testing.T) {
 					i18n.SetLanguage(language)
 					defer i18n.SetLanguage(i18n.Vietnamese)
-					s, c := showConsole(t, &fakeConsoleServices{view: p.view()}, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
+					s, c := showConsole(
+						t,
+						&fakeConsoleServices{view: p.view()},
+						theme.Options{Mode: theme.Light, Scale: scale},
+						fyne.NewSize(360, 640),
+					)
 					if p.openPage != nil {
 						p.openPage(s)
 					}
@@ -46,15 +51,20 @@ func narrowScreenCases() map[string]narrowScreenCase {
 		return v
 	}
 	return map[string]narrowScreenCase{
-		"sitting": {viewOfMeetingInProgress, nil}, "before": {viewOfPublishedMeeting, nil}, "overfull": {longAgendaView, nil}, "behalf": {actingSecretaryView, nil}, "hidden": {hidden, nil},
-		"item": {viewOfMeetingInProgress, func(s *Screen) { s.openItem("i3") }},
+		"sitting":  {viewOfMeetingInProgress, nil},
+		"before":   {viewOfPublishedMeeting, nil},
+		"overfull": {longAgendaView, nil},
+		"behalf":   {actingSecretaryView, nil},
+		"hidden":   {hidden, nil},
+		"item":     {viewOfMeetingInProgress, func(s *Screen) { s.openItem("i3") }},
 		"reason": {viewOfMeetingInProgress, func(s *Screen) {
 			i, _ := s.findItem("i3")
 			s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Withdrawn)
 		}},
-		"more":      {viewOfMeetingInProgress, (*Screen).openMoreActions},
-		"presenter": {viewOfMeetingInProgress, (*Screen).pickPresenter},
-		"close":     {viewOfMeetingInProgress, (*Screen).confirmCloseMeeting},
-		"guests":    {viewWithGuests, nil}, "each guest": {viewWithGuests, (*Screen).openGuestListPage},
+		"more":       {viewOfMeetingInProgress, (*Screen).openMoreActions},
+		"presenter":  {viewOfMeetingInProgress, (*Screen).pickPresenter},
+		"close":      {viewOfMeetingInProgress, (*Screen).confirmCloseMeeting},
+		"guests":     {viewWithGuests, nil},
+		"each guest": {viewWithGuests, (*Screen).openGuestListPage},
 	}
 }

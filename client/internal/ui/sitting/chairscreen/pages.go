@@ -50,13 +50,27 @@ func (s *Screen) openItem(id meeting.ItemID) {
 	s.pushPage(func() (any, bool) {
 		i, ok := s.findItem(id)
 		script, _ := s.services.Scripts.Script(s.meetingID, id)
-		return []any{script, newAgendaRow(i), i.State, i.CanReadDocuments, i.ReporterName, i.Unit, s.view.Phase, s.view.CurrentItem, len(i.Documents), s.canRunMeeting()}, ok
+		return []any{
+			script,
+			newAgendaRow(i),
+			i.State,
+			i.CanReadDocuments,
+			i.ReporterName,
+			i.Unit,
+			s.view.Phase,
+			s.view.CurrentItem,
+			len(i.Documents),
+			s.canRunMeeting(),
+		}, ok
 	}, func() fyne.CanvasObject {
 		i, _ := s.findItem(id)
 		r := newAgendaRow(i)
 		objects := []fyne.CanvasObject{widget.NewText(r.Title, widget.StyleHeading)}
 		if i.Restricted && i.Title != "" {
-			objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock)))
+			objects = append(objects, widget.NewWrappingRow(
+				8,
+				widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock),
+			))
 		}
 		for _, line := range []string{reporterText(i), r.Subtitle} {
 			if line != "" {
@@ -65,10 +79,12 @@ func (s *Screen) openItem(id meeting.ItemID) {
 		}
 		objects = append(objects, s.itemButtons(i)...)
 		for _, d := range i.Documents {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, ShowChevron: true}, func() {
-				s.pageStack.Clear()
-				s.links.OpenDocument(s.meetingID, d)
-			}))
+			objects = append(objects,
+				widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, ShowChevron: true}, func() {
+					s.pageStack.Clear()
+					s.links.OpenDocument(s.meetingID, d)
+				}),
+			)
 		}
 		if script := s.scriptPanel.Build(s.meetingID, i, s.shell.Refresh); script != nil {
 			objects = append(objects, script)
@@ -96,7 +112,8 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.IsCurrent {
 		label := i18n.T("chair.start_item", i.Number)
-		start := widget.NewButton(label, widget.ButtonFilled, s.itemAction(label, i, true, meeting.Running)).WithHeight(widget.ButtonHeightLarge)
+		start := widget.NewButton(label, widget.ButtonFilled, s.itemAction(label, i, true, meeting.Running)).
+			WithHeight(widget.ButtonHeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.IsCurrent {
@@ -114,10 +131,14 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
-			add(i18n.T("chair.postpone"), widget.ButtonTinted, icons.Calendar, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Postponed) })
+			add(i18n.T("chair.postpone"), widget.ButtonTinted, icons.Calendar, func() {
+				s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Postponed)
+			})
 		}
 		if i.State != meeting.Withdrawn {
-			add(i18n.T("chair.withdraw"), widget.ButtonDestructive, icons.X, func() { s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.withdraw"), meeting.Withdrawn) })
+			add(i18n.T("chair.withdraw"), widget.ButtonDestructive, icons.X, func() {
+				s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.withdraw"), meeting.Withdrawn)
+			})
 		}
 	}
 	return out
@@ -161,8 +182,15 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 		s.closePagesAndShowResult(nil)
 	}
 	field.OnSubmitted = func(string) { submit() }
-	foot := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.ButtonFilled, submit))
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading), widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary), field}
+	foot := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+		typed.Discard()
+		s.closeTopPage()
+	}), widget.NewButton(labelKey, widget.ButtonFilled, submit))
+	objects := []fyne.CanvasObject{
+		widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
+		widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary),
+		field,
+	}
 	if waiting := s.waitingPeopleText(); waiting != "" && s.includesRunningItem(i) { // this form already asks, so no dialog follows
 		objects = slices.Insert(objects, 1, fyne.CanvasObject(widget.NewBanner(widget.BannerNotice, waiting, "", nil)))
 	}
@@ -191,12 +219,20 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 
 func (s *Screen) confirmEndSitting() {
 	if item, ok := s.findItem(s.view.Waiting.CountedItem); ok {
-		s.shell.Confirm(widget.Confirmation{Title: i18n.T("chair.count_first", item.Number), HelpText: i18n.Refusal(string(meeting.TallyMissing)),
-			YesLabel: i18n.T("agenda.item", item.Number), NoLabel: i18n.T("common.close")}, func() { s.openItem(item.ID) })
+		s.shell.Confirm(widget.Confirmation{
+			Title:    i18n.T("chair.count_first", item.Number),
+			HelpText: i18n.Refusal(string(meeting.TallyMissing)),
+			YesLabel: i18n.T("agenda.item", item.Number),
+			NoLabel:  i18n.T("common.close"),
+		}, func() { s.openItem(item.ID) })
 		return
 	}
-	ask := widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"),
-		YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")}
+	ask := widget.Confirmation{
+		Title:    i18n.T("chair.end_sitting_ask"),
+		HelpText: i18n.T("chair.end_sitting_help"),
+		YesLabel: i18n.T("chair.end_sitting"),
+		NoLabel:  i18n.T("common.cancel"),
+	}
 	item, _ := s.currentItem()
 	isSettled := s.view.IsItemSettled
 	if isSettled { // an unfinished item would be resumed in the next sitting
@@ -212,7 +248,10 @@ func (s *Screen) confirmEndSitting() {
 }
 
 func (s *Screen) confirmCloseMeeting() {
-	s.shell.Confirm(s.withWaitingPeople(closeMeetingConfirmation(s.view.Items, s.view.Waiting.QuestionsElsewhere)), func() { s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) })
+	s.shell.Confirm(
+		s.withWaitingPeople(closeMeetingConfirmation(s.view.Items, s.view.Waiting.QuestionsElsewhere)),
+		func() { s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) },
+	)
 }
 
 func (s *Screen) presenterCandidates() []device.PersonRow {
@@ -236,8 +275,14 @@ func (s *Screen) pickNewChair() {
 		if at < 0 {
 			return
 		}
-		s.shell.Confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.ChairCandidates[at].Name), YesLabel: i18n.T("chair.hand_over"), NoLabel: i18n.T("common.cancel")},
-			func() { s.closePagesAndShowResult(s.services.Chair.HandOverChair(s.meetingID, id)) })
+		s.shell.Confirm(
+			widget.Confirmation{
+				Title:    i18n.T("chair.hand_over_ask", s.view.ChairCandidates[at].Name),
+				YesLabel: i18n.T("chair.hand_over"),
+				NoLabel:  i18n.T("common.cancel"),
+			},
+			func() { s.closePagesAndShowResult(s.services.Chair.HandOverChair(s.meetingID, id)) },
+		)
 	})
 }
 
@@ -247,7 +292,12 @@ func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func
 	s.pushPage(func() (any, bool) { return people(), len(people()) > 0 }, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, p := range people() {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), ShowChevron: true}
+			data := widget.CardData{
+				Badge:       widget.Badge{Icon: icons.User},
+				Title:       p.Name,
+				Subtitle:    p.FullPosition(),
+				ShowChevron: true,
+			}
 			if p.ID == reporter {
 				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("desk.item_presenter"), widget.ChipAccent)}
 			}

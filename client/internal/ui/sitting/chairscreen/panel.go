@@ -45,8 +45,15 @@ type panel struct {
 func panelWidth() float32 { return pane.SidebarWidth / min(theme.Scale(), 1) }
 
 func newPanel(s *Screen) *panel {
-	p := &panel{screen: s, side: pane.NewComponent(), inSheet: pane.NewComponent(), summary: pane.NewComponent(),
-		clock: widget.NewText("", widget.StyleHeading), summaryClock: widget.NewText("", widget.StyleStrong), progress: widget.NewProgressBar()}
+	p := &panel{
+		screen:       s,
+		side:         pane.NewComponent(),
+		inSheet:      pane.NewComponent(),
+		summary:      pane.NewComponent(),
+		clock:        widget.NewText("", widget.StyleHeading),
+		summaryClock: widget.NewText("", widget.StyleStrong),
+		progress:     widget.NewProgressBar(),
+	}
 	p.scroll = widget.NewScroll(widget.WithPadding(panelPadding, panelPadding, p.side.Object()))
 	p.side.ParentScroll = func() *widget.Scroll { return p.scroll }
 	for i := range p.callButtons {
@@ -69,7 +76,17 @@ func (p *panel) refresh() {
 	if hidden.RebuildIfChanged(nil, func() fyne.CanvasObject { return nil }) {
 		s.hideSheet() // the window has been turned
 	}
-	model := []any{caption, name, len(p.clock.Text()), queue.Item, queue.Queue, queue.CanGiveFloor, s.view.NextStep.Person, rows, s.windowSize()}
+	model := []any{
+		caption,
+		name,
+		len(p.clock.Text()),
+		queue.Item,
+		queue.Queue,
+		queue.CanGiveFloor,
+		s.view.NextStep.Person,
+		rows,
+		s.windowSize(),
+	}
 	if shown.RebuildIfChanged(model, p.build) {
 		p.scroll.Refresh()
 		if s.sheet != nil {
@@ -161,7 +178,11 @@ func (p *panel) refreshSummary(caption, name string) {
 		if s.windowSize().Height < theme.Scaled(minHeightForSummaryLine) || s.shell.IsTinyWidth() {
 			return open
 		}
-		return widget.WithPadding(8, 4, widget.Column(4, widget.Row(8, 0, widget.NewText(line, widget.Style{MaxLines: 1}), p.summaryClock), open))
+		return widget.WithPadding(8, 4, widget.Column(
+			4,
+			widget.Row(8, 0, widget.NewText(line, widget.Style{MaxLines: 1}), p.summaryClock),
+			open,
+		))
 	})
 }
 
@@ -227,7 +248,12 @@ func (p *panel) buildQueue(count int) fyne.CanvasObject {
 		if w.Kind != floor.NewPoint {
 			detail = i18n.T("floor.kind." + string(w.Kind))
 		}
-		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(i + 1)}, Title: w.Name, Subtitle: display.Truncate(detail, maxDetailRunes), Compact: true}
+		data := widget.CardData{
+			Badge:    widget.Badge{Text: i18n.FormatNumber(i + 1)},
+			Title:    w.Name,
+			Subtitle: display.Truncate(detail, maxDetailRunes),
+			Compact:  true,
+		}
 		row := widget.Row(0, 0, widget.NewCard(data, s.closingSheet(func() { s.floor.OpenWaitingSpeaker(w.ID, w.Kind) })))
 		call := chair.Step{Kind: chair.StepCallSpeaker, Item: v.Item, Person: w.ID, Enabled: w.ID != v.Speaker.ID}
 		p.callButtons[i].set(call, i18n.T("chair.call_short"))

@@ -42,20 +42,35 @@ func projectorModeLabel(mode meeting.ProjectorView) string {
 func (s *Screen) pickProjectorMode() {
 	s.pushPage(func() (any, bool) {
 		v := s.view
-		return []any{v.ProjectorMode, v.HasSeats, s.currentConclusion().Revision > 0, v.Presenting, v.Followers, s.projectorText()}, v.CanSetProjectorMode
+		return []any{
+			v.ProjectorMode,
+			v.HasSeats,
+			s.currentConclusion().Revision > 0,
+			v.Presenting,
+			v.Followers,
+			s.projectorText(),
+		}, v.CanSetProjectorMode
 	}, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{s.buildPresentationPanel()}
 		for _, c := range projectorModeOptions {
-			if c.show == meeting.ProjectorSeats && !s.view.HasSeats || c.show == meeting.ProjectorConclusion && s.currentConclusion().Revision == 0 {
+			if c.show == meeting.ProjectorSeats && !s.view.HasSeats ||
+				c.show == meeting.ProjectorConclusion && s.currentConclusion().Revision == 0 {
 				continue
 			}
 			data := widget.CardData{Badge: widget.Badge{Icon: c.icon}, Title: i18n.T(c.key)}
 			if c.show == s.view.ProjectorMode {
 				data.Badge.Icon = icons.Check
 			}
-			objects = append(objects, widget.NewCard(data, func() { s.closePagesAndShowResult(s.submit(meeting.SetProjectorView{Show: c.show})) }))
+			objects = append(objects, widget.NewCard(data, func() {
+				s.closePagesAndShowResult(s.submit(meeting.SetProjectorView{Show: c.show}))
+			}))
 		}
-		return pane.FormLayout(i18n.T("chair.wall_choose"), s.closeTopPage, nil, append(objects, widget.NewText(i18n.T("chair.wall_choose_help"), widget.StyleSecondary))...)
+		return pane.FormLayout(
+			i18n.T("chair.wall_choose"),
+			s.closeTopPage,
+			nil,
+			append(objects, widget.NewText(i18n.T("chair.wall_choose_help"), widget.StyleSecondary))...,
+		)
 	})
 }
 

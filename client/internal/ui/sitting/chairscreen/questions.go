@@ -65,9 +65,16 @@ func (c *floorSection) buildQuestions() fyne.CanvasObject {
 	if len(c.questionsView.Rows) == 0 || !c.view.CanGiveFloor {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
+	out := []fyne.CanvasObject{
+		widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
+	}
 	for _, q := range c.questionsView.Rows {
-		data := widget.CardData{Title: questionPreviewText(q.Text), Subtitle: questionOrigin(q), ShowChevron: true, Compact: true}
+		data := widget.CardData{
+			Title:       questionPreviewText(q.Text),
+			Subtitle:    questionOrigin(q),
+			ShowChevron: true,
+			Compact:     true,
+		}
 		if q.BeingAnswered {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("question.answering"), widget.ChipPositive)}
 		}
@@ -87,12 +94,23 @@ func (c *floorSection) openQuestion(id floor.QuestionID) {
 	}
 	c.pushPage(func() (any, bool) { return find() }, func() fyne.CanvasObject {
 		q, _ := find()
-		objects := []fyne.CanvasObject{widget.NewText(questionOrigin(q), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleCardTitle)}
+		objects := []fyne.CanvasObject{
+			widget.NewText(questionOrigin(q), widget.StyleSecondary),
+			widget.NewText(q.Text, widget.StyleCardTitle),
+		}
 		settle := widget.ButtonTinted
 		if q.BeingAnswered {
 			settle = widget.ButtonFilled
 		} else if q.CanStartAnswer {
-			objects = append(objects, widget.NewButton(i18n.T("question.call", addressedName(q.FormOfAddress, q.Addressee)), widget.ButtonFilled, func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand))
+			objects = append(objects,
+				widget.NewButton(
+					i18n.T("question.call", addressedName(q.FormOfAddress, q.Addressee)),
+					widget.ButtonFilled,
+					func() { c.closePagesAndShowResult(c.service.StartAnsweringQuestion(c.meetingID, id)) },
+				).
+					WithHeight(widget.ButtonHeightLarge).
+					WithIcon(icons.Hand),
+			)
 		}
 		if q.OtherItem == "" {
 			objects = append(objects, widget.NewButton(i18n.T("question.settle"), settle, func() {
@@ -100,7 +118,9 @@ func (c *floorSection) openQuestion(id floor.QuestionID) {
 			}).WithIcon(icons.Check))
 		}
 		objects = append(objects,
-			widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() { c.closePagesAndShowResult(c.submit(meeting.WithdrawQuestion{Item: c.view.Item, Question: id})) }).WithIcon(icons.X))
+			widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() {
+				c.closePagesAndShowResult(c.submit(meeting.WithdrawQuestion{Item: c.view.Item, Question: id}))
+			}).WithIcon(icons.X))
 		return pane.ActionsLayout(i18n.T("question.title"), c.closeTopPage, objects...)
 	})
 }

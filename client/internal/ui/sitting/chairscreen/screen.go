@@ -58,11 +58,19 @@ type Screen struct {
 
 // New creates the console for a meeting. The controller must already be subscribed to that meeting.
 func New(sh *shell.Shell, services Services, links Links, meetingID string) *Screen {
-	s := &Screen{shell: sh, services: services, links: links, meetingID: meetingID, pageStack: sh.Host.Stack,
+	s := &Screen{
+		shell:       sh,
+		services:    services,
+		links:       links,
+		meetingID:   meetingID,
+		pageStack:   sh.Host.Stack,
 		floor:       newFloorSection(services.Speakers, services.Commands, meetingID, sh.ShowCommandResult),
 		votes:       voteview.NewChairPanel(services.Votes, services.Commands, sh.Drafts, meetingID, sh.Host.Save),
 		scriptPanel: scriptview.NewPanel(services.Scripts, services.Commands, sh.Drafts),
-		header:      pane.NewComponent(), placeholder: pane.NewComponent(), timeChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+		header:      pane.NewComponent(),
+		placeholder: pane.NewComponent(),
+		timeChip:    widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock),
+	}
 	s.panel, s.footer = newPanel(s), newFooter(s)
 	s.floor.Attach(s.pageStack)
 	s.votes.Attach(s.pageStack)
@@ -88,7 +96,9 @@ func (s *Screen) Refresh() bool {
 	s.footer.refresh()
 	s.panel.refresh()
 	icon, title, help := s.placeholderContent()
-	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject { return widget.EmptyState(icon, title, help, s.officialTabButton()) })
+	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject {
+		return widget.EmptyState(icon, title, help, s.officialTabButton())
+	})
 	if s.view.Status.ConnState == session.ConnLive || s.shell.IsBallotOpen() { // the ballot has its own notice
 		s.shell.HideToastWithText(i18n.T("chair.offline"))
 	}

@@ -121,8 +121,12 @@ func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 	if q.RuleCitation != "" {
 		rule = i18n.T("attendance.rule", q.RuleCitation)
 	}
-	return widget.Confirmation{Title: i18n.T("attendance.few", q.Present, q.Members), HelpText: i18n.T("attendance.needed", q.Needed) + ". " + rule + ".",
-		YesLabel: i18n.T("attendance.open_anyway"), NoLabel: i18n.T("attendance.wait")}
+	return widget.Confirmation{
+		Title:    i18n.T("attendance.few", q.Present, q.Members),
+		HelpText: i18n.T("attendance.needed", q.Needed) + ". " + rule + ".",
+		YesLabel: i18n.T("attendance.open_anyway"),
+		NoLabel:  i18n.T("attendance.wait"),
+	}
 }
 
 func (s *Screen) stepConfirmation(step chair.Step) widget.Confirmation {

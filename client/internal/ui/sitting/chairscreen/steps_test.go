@@ -19,12 +19,22 @@ func hasExactText(c fyne.Canvas, text string) bool {
 func TestOnlyCloseMeetingIsOfferedAfterLastItem(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.CurrentItem = ""
-	v.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelTranslationKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
+	v.NextStep = chair.Step{
+		Kind:                chair.StepCloseMeeting,
+		LabelTranslationKey: "chair.close_meeting",
+		NeedsConfirmation:   true,
+		Enabled:             true,
+	}
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		if !hasExactText(c, i18n.T("chair.all_done")) || hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console asks for another item")
 		}
-		r.view.NextStep = chair.Step{Kind: chair.StepStartItem, LabelTranslationKey: "chair.start_item", LabelArgs: []string{"3"}, Enabled: true}
+		r.view.NextStep = chair.Step{
+			Kind:                chair.StepStartItem,
+			LabelTranslationKey: "chair.start_item",
+			LabelArgs:           []string{"3"},
+			Enabled:             true,
+		}
 		s.shell.Update()
 		if !hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console calls the meeting done")

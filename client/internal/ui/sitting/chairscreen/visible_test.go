@@ -32,8 +32,11 @@ import (
 
 // busySitting has a long queue, long titles, and every kind of thing that can wait for the chair.
 func busySitting() *fakeConsoleServices {
-	r := &fakeConsoleServices{view: viewWithGuests(), scripts: map[meeting.ItemID]string{"i2": "Mời Sở Tài chính trình bày trong 10 phút."},
-		announcements: []requests.Announcement{{ID: "n", SenderName: "Đặng Thị Hòa", Text: "Khách đã đến.", Private: true}}}
+	r := &fakeConsoleServices{
+		view:          viewWithGuests(),
+		scripts:       map[meeting.ItemID]string{"i2": "Mời Sở Tài chính trình bày trong 10 phút."},
+		announcements: []requests.Announcement{{ID: "n", SenderName: "Đặng Thị Hòa", Text: "Khách đã đến.", Private: true}},
+	}
 	v := &r.view
 	v.Items[1].Title = longTitle
 	v.Waiting = screentest.SampleWaiting()
@@ -44,15 +47,27 @@ func busySitting() *fakeConsoleServices {
 	v.Alternative = v.NextStep
 	v.NextStep = chair.Step{Kind: chair.StepCallSpeaker, LabelTranslationKey: "floor.invite_short", Item: "i2", Person: "0", Enabled: true}
 	r.floor = speakers.SpeakerQueueView{Item: "i2", QueueLength: 20, CanGiveFloor: true, CanAddSpeakers: true, Speaker: speakers.Speaker{
-		PersonRow: device.PersonRow{ID: "khoat", Name: "Lê Bá Khoát"}, SpeechClock: screentest.SpeechWith(200 * time.Second)}}
+		PersonRow:   device.PersonRow{ID: "khoat", Name: "Lê Bá Khoát"},
+		SpeechClock: screentest.SpeechWith(200 * time.Second),
+	}}
 	for n := range 20 {
-		who := device.PersonRow{ID: meeting.PersonID(fmt.Sprint(n)), Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Nông nghiệp và Môi trường"}
+		who := device.PersonRow{
+			ID:       meeting.PersonID(fmt.Sprint(n)),
+			Name:     "Phạm Thị Ngọc Ánh",
+			Position: "Giám đốc Sở Nông nghiệp và Môi trường",
+		}
 		r.floor.Queue = append(r.floor.Queue, speakers.WaitingSpeaker{PersonRow: who, Kind: floor.NewPoint})
 	}
 	r.questions.Rows = []speakers.QuestionRow{{ID: "q", Text: "Vì sao giải ngân chậm?"}}
-	r.votes = votes.VoteListView{CurrentItem: "i2", Votes: []votes.VoteRow{{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"},
-		Question: "Thông qua kế hoạch vốn?", Mode: poll.NamesShownLive, State: meeting.AcceptingBallots, VotedCount: 12, VoterCount: 19,
-		NotYetVoted: []votes.VoterRow{{Name: "An", ConnectionKnown: true}}}}}
+	r.votes = votes.VoteListView{CurrentItem: "i2", Votes: []votes.VoteRow{{
+		VoteRef:     agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"},
+		Question:    "Thông qua kế hoạch vốn?",
+		Mode:        poll.NamesShownLive,
+		State:       meeting.AcceptingBallots,
+		VotedCount:  12,
+		VoterCount:  19,
+		NotYetVoted: []votes.VoterRow{{Name: "An", ConnectionKnown: true}},
+	}}}
 	return r
 }
 
@@ -83,8 +98,13 @@ func TestWhateverWaitsIsVisibleWithoutScrolling(t *testing.T) {
 }
 
 func TestEachRowOpensItsDetails(t *testing.T) {
-	for row, detail := range map[string]string{i18n.T("floor.waiting", 20): i18n.T("floor.extend", 2), i18n.T("question.waiting", 3): "giải ngân",
-		i18n.T("waiting.guests", 4): "Vũ Thị Mời", i18n.T("waiting.notices", 1): "Khách đã đến.", i18n.T("vote.turnout", 12, 19): "kế hoạch vốn"} {
+	for row, detail := range map[string]string{
+		i18n.T("floor.waiting", 20):    i18n.T("floor.extend", 2),
+		i18n.T("question.waiting", 3):  "giải ngân",
+		i18n.T("waiting.guests", 4):    "Vũ Thị Mời",
+		i18n.T("waiting.notices", 1):   "Khách đã đến.",
+		i18n.T("vote.turnout", 12, 19): "kế hoạch vốn",
+	} {
 		t.Run(row, func(t *testing.T) {
 			s, c := showConsole(t, busySitting(), theme.Options{}, screentest.PhoneSize)
 			s.panel.openSheet()
@@ -104,7 +124,12 @@ func TestLiveUpdatesLeaveThePageAndTheBigButtonInPlace(t *testing.T) {
 			layout := func() []any {
 				big := s.footer.next.button
 				page := screentest.FindAll[*pageview.PageView](r.harness)[0]
-				return []any{r.harness.LastDrawnObject(), page.Size(), big.Size(), fyne.CurrentApp().Driver().AbsolutePositionForObject(big)}
+				return []any{
+					r.harness.LastDrawnObject(),
+					page.Size(),
+					big.Size(),
+					fyne.CurrentApp().Driver().AbsolutePositionForObject(big),
+				}
 			}
 			s.shell.Update() // the first draw has chosen the zoom
 			before := layout()
@@ -251,7 +276,8 @@ func TestArrivalsMoveNoRow(t *testing.T) {
 			}
 			rows := func() (out []string) {
 				for _, card := range findAll[*widget.Card](c) {
-					out = append(out, fmt.Sprintf("%s %.0f", card.Data().Title, fyne.CurrentApp().Driver().AbsolutePositionForObject(card).Y))
+					out = append(out, fmt.Sprintf("%s %.0f",
+						card.Data().Title, fyne.CurrentApp().Driver().AbsolutePositionForObject(card).Y))
 				}
 				return out
 			}

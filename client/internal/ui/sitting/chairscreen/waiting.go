@@ -19,7 +19,12 @@ import (
 func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	add := func(isShown, isWaiting bool, icon icons.Name, title string, action func()) {
 		if isShown {
-			rows = append(rows, widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, IsWaiting: isWaiting, ShowChevron: true})
+			rows = append(rows, widget.CardData{
+				Badge:       widget.Badge{Icon: icon},
+				Title:       title,
+				IsWaiting:   isWaiting,
+				ShowChevron: true,
+			})
 			actions = append(actions, s.closingSheet(action))
 		}
 	}
@@ -44,9 +49,15 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	add(len(v.PresenterRequests) > 0, true, icons.Presentation, i18n.T("chair.wishes", len(v.PresenterRequests)), s.openPresenterRequests)
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
-	add(vote.AnnouncedText != "", false, icons.Check, i18n.T("chair.last_result", vote.AnnouncedText), func() { s.votes.OpenVotePage(s.voteStatus().Announced) })
+	add(vote.AnnouncedText != "", false, icons.Check, i18n.T("chair.last_result", vote.AnnouncedText), func() {
+		s.votes.OpenVotePage(s.voteStatus().Announced)
+	})
 	add(vote.Text != "", vote.HasObstacle, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
-	if vote.Text != "" && (vote.HasObstacle || v.NextStep.FollowsVoteQuestion() || vote.HasResult && w.RequestsToSpeak == 0 || v.NextStep.Kind == chair.StepAnnounceResult) {
+	if vote.Text != "" &&
+		(vote.HasObstacle ||
+			v.NextStep.FollowsVoteQuestion() ||
+			vote.HasResult && w.RequestsToSpeak == 0 ||
+			v.NextStep.Kind == chair.StepAnnounceResult) {
 		const maxRunes = 200 // about seven lines
 		row := &rows[len(rows)-1]
 		row.Title = display.Truncate(row.Title, maxRunes)
@@ -66,7 +77,12 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	})
 	text, label, action := s.chairRole()
 	add(action != nil, v.SecretaryActingWithoutConsent.ID != "", icons.UserCheck, text, func() {
-		s.shell.Confirm(widget.Confirmation{Title: label + "?", HelpText: text, YesLabel: label, NoLabel: i18n.T("common.close")}, action)
+		s.shell.Confirm(widget.Confirmation{
+			Title:    label + "?",
+			HelpText: text,
+			YesLabel: label,
+			NoLabel:  i18n.T("common.close"),
+		}, action)
 	})
 	return rows, actions
 }
@@ -91,7 +107,11 @@ func (s *Screen) openDraftConclusions() {
 	var items []widget.MenuItem
 	for _, id := range s.view.DraftConclusions {
 		item, _ := s.findItem(id)
-		items = append(items, widget.MenuItem{Icon: icons.FilePenLine, Label: briefItemName(item), Run: func() { s.links.OpenConclusion(s.meetingID, id) }})
+		items = append(items, widget.MenuItem{
+			Icon:  icons.FilePenLine,
+			Label: briefItemName(item),
+			Run:   func() { s.links.OpenConclusion(s.meetingID, id) },
+		})
 	}
 	if len(items) == 1 {
 		items[0].Run()
@@ -134,8 +154,12 @@ func (s *Screen) openAnnouncement() {
 		return
 	}
 	n := s.announcements[0]
-	s.shell.Confirm(widget.Confirmation{Title: i18n.T("announcement.heading"), HelpText: display.AnnouncementText(n),
-		YesLabel: i18n.T("announcement.read"), NoLabel: i18n.T("common.close")}, func() {
+	s.shell.Confirm(widget.Confirmation{
+		Title:    i18n.T("announcement.heading"),
+		HelpText: display.AnnouncementText(n),
+		YesLabel: i18n.T("announcement.read"),
+		NoLabel:  i18n.T("common.close"),
+	}, func() {
 		s.services.Announcements.DismissAnnouncement(s.meetingID, n.ID)
 		s.shell.Update()
 	})

@@ -32,15 +32,30 @@ func TestEveryWayOfLeavingAnItemAsksOnce(t *testing.T) {
 		{command: withUndo(meeting.SetItemState{Item: "i3", To: meeting.Running}), card: longTitle, button: i18n.T("chair.start_item", 3)},
 		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Suspended}), card: current, button: i18n.T("chair.suspend_item")},
 		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Done}), card: current, button: i18n.T("chair.end_item", 2)},
-		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Postponed, Reason: "hết giờ"}), card: current, button: i18n.T("chair.postpone")},
-		{command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Withdrawn, Reason: "hết giờ"}), card: current, menu: i18n.T("common.more_actions"), button: i18n.T("chair.withdraw")},
+		{
+			command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Postponed, Reason: "hết giờ"}),
+			card:    current,
+			button:  i18n.T("chair.postpone"),
+		},
+		{
+			command: withUndo(meeting.SetItemState{Item: "i2", To: meeting.Withdrawn, Reason: "hết giờ"}),
+			card:    current,
+			menu:    i18n.T("common.more_actions"),
+			button:  i18n.T("chair.withdraw"),
+		},
 		{command: forSitting(meeting.EndSitting{}), menu: i18n.T("common.more"), button: i18n.T("chair.end_sitting")},
 		{command: forSitting(meeting.Close{}), menu: i18n.T("common.more"), button: i18n.T("chair.close_meeting")},
 	} {
 		v := viewAfterMovingToNextItem()
 		v.Waiting = agenda.WaitingForChair{Meeting: "m", ItemNumber: "2", RequestsToSpeak: 1, NextSpeaker: "Lê Thu Hà"}
 		if c.lastItem {
-			v.NextStep = chair.Step{Kind: chair.StepEndLastItem, LabelTranslationKey: "chair.end_item", LabelArgs: []string{"2"}, Item: "i2", Enabled: true}
+			v.NextStep = chair.Step{
+				Kind:                chair.StepEndLastItem,
+				LabelTranslationKey: "chair.end_item",
+				LabelArgs:           []string{"2"},
+				Item:                "i2",
+				Enabled:             true,
+			}
 		}
 		t.Run(c.command, func(t *testing.T) {
 			runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
@@ -99,7 +114,12 @@ func TestQuestionStillWaitsWhenNoItemRuns(t *testing.T) {
 			t.Error("the chair is not told of the question")
 		}
 	})
-	v.NextStep = chair.Step{Kind: chair.StepStartItem, LabelTranslationKey: "chair.start_item", LabelArgs: []string{"3"}, Item: v.Items[2].ID}
+	v.NextStep = chair.Step{
+		Kind:                chair.StepStartItem,
+		LabelTranslationKey: "chair.start_item",
+		LabelArgs:           []string{"3"},
+		Item:                v.Items[2].ID,
+	}
 	runWithConsole(t, v, func(t *testing.T, _ *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
 		if !showsTextContaining(on, i18n.T("chair.start_for_questions", v.Items[2].Number)) {
 			t.Error("the chair is sent back to a finished item")

@@ -1,4 +1,5 @@
-// Package minutesscreen implements the secretary's tab for the proceedings, with the notes of a discussion, and the conclusions of agenda items.
+// Package minutesscreen implements the secretary's tab for the proceedings, with the notes of a discussion, and the
+// conclusions of agenda items.
 package minutesscreen
 
 import (

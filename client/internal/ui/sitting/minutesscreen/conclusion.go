@@ -30,7 +30,12 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed 
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), ShowChevron: true}
 	if conclusion.Revision > 0 {
-		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, ShowsCheckMark: !conclusion.ApprovedAt.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.TruncateForPreview(conclusion.Text), ShowChevron: true}
+		data = widget.CardData{
+			Badge:       widget.Badge{Icon: icons.FileText, ShowsCheckMark: !conclusion.ApprovedAt.IsZero()},
+			Title:       i18n.T("conclusion.title"),
+			Subtitle:    display.TruncateForPreview(conclusion.Text),
+			ShowChevron: true,
+		}
 		if conclusion.ApprovedAt.IsZero() {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("conclusion.open"), widget.ChipNeutral)}
 		}
@@ -99,10 +104,23 @@ func conclusionDraftKey(meetingID string, item meeting.ItemID) string {
 func (v *conclusionPage) Draw() fyne.CanvasObject {
 	if !v.conclusionView.ItemVisible {
 		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil)), nil)
+		return widget.NewTopMiddleBottomLayout(
+			top,
+			pane.FillScrollWithColumn(
+				v.scroll,
+				pane.ListWidth,
+				widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil),
+			),
+			nil,
+		)
 	}
 	conclusion := v.conclusionView.Item.Conclusion
-	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{
+		widget.NewText(
+			display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)),
+			widget.StyleSecondary,
+		),
+	}
 	if conclusion.Revision == 0 {
 		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("conclusion.none"), "", nil))
 	} else {
@@ -123,7 +141,10 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 		objects = append(objects, conclusionPanel(was, widget.StyleBody.Colored(theme.SecondaryTextColor), false))
 	}
 	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: buttons},
-		widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.conclusionView.Status))))
+		widget.WithNotices(
+			pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, objects...),
+			pane.BannerStack(v.Shell.StatusBanners(v.conclusionView.Status)),
+		))
 }
 
 // conclusionPanel shows one revision of a conclusion with its author and approver. The "not approved" chip appears
@@ -133,7 +154,11 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 	about := i18n.T("conclusion.by", conclusion.AuthorName, display.FormatDateTime(conclusion.At))
 	if !conclusion.ApprovedAt.IsZero() {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.approved"), widget.ChipPositive).WithIcon(icons.Check))
-		about = display.JoinWithDots(about, i18n.T("conclusion.approved_by", conclusion.ApprovedBy, display.FormatDateTime(conclusion.ApprovedAt)))
+		about = display.JoinWithDots(about, i18n.T(
+			"conclusion.approved_by",
+			conclusion.ApprovedBy,
+			display.FormatDateTime(conclusion.ApprovedAt),
+		))
 	} else if isCurrent {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNeutral))
 	}
@@ -143,7 +168,10 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 	if len(chips) > 0 {
 		objects = append(objects, widget.NewWrappingRow(8, chips...))
 	}
-	return widget.NewPanel(widget.Column(10, append(objects, pane.Paragraphs(conclusion.Text, style), widget.NewText(about, widget.StyleSecondary))...))
+	return widget.NewPanel(widget.Column(10, append(objects,
+		pane.Paragraphs(conclusion.Text, style),
+		widget.NewText(about, widget.StyleSecondary),
+	)...))
 }
 
 // buttons returns the buttons for the actions that the user can take next. The first one is filled.

@@ -36,14 +36,21 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	s.Tap("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")
 	s.TypeText(" Giao ")
 	s.Tap("Trần Thị An")
-	want := "Thống nhất.\n" + i18n.T("conclusion.vote", f.ConclusionView.Item.Votes[0].Question, f.ConclusionView.Item.Votes[0].ResultText.Render(i18n.T)) +
+	want := "Thống nhất.\n" +
+		i18n.T("conclusion.vote", f.ConclusionView.Item.Votes[0].Question, f.ConclusionView.Item.Votes[0].ResultText.Render(i18n.T)) +
 		" Giao Trần Thị An, Giám đốc Sở Tài chính"
 	if got := page.Field.Text(); got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
-	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: "Của người khác", AuthorName: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
+	f.ConclusionView.Item.Conclusion = agenda.Conclusion{
+		Revision:   1,
+		Text:       "Của người khác",
+		AuthorName: "Vũ Thu Hà",
+		At:         screentest.SampleMeetingTime,
+	}
 	s.Update()
-	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", datefmt.Time(screentest.SampleMeetingTime.Local()))) || page.Field.Text() != want {
+	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", datefmt.Time(screentest.SampleMeetingTime.Local()))) ||
+		page.Field.Text() != want {
 		t.Error("a concurrent edit shows no banner or replaces the typed text")
 	}
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize) // simulate a restart
@@ -106,14 +113,25 @@ func TestDelegatesReadTheConclusion(t *testing.T) {
 
 func TestConclusionScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	dark := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
+	dark := shell.Options{
+		Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1},
+		PickFiles:   screentest.StubPickFiles,
+		Consoles:    screentest.StubConsoles,
+	}
 	approved := func(f *screentest.Fake) {
 		is := &f.ConclusionView.Item.Conclusion
 		is.ApprovedAt = screentest.SampleMeetingTime.Add(4 * time.Minute)
 		is.ApprovedBy = "Nguyễn Văn Minh"
 		is.IsCorrection = true
 		f.ConclusionView.CanWrite = false
-		f.ConclusionView.EarlierRevisions = []agenda.Conclusion{{Revision: 1, Text: "Thống nhất nội dung Tờ trình 112.", AuthorName: "Đỗ Thị Lan", At: screentest.SampleMeetingTime.Add(-time.Hour)}}
+		f.ConclusionView.EarlierRevisions = []agenda.Conclusion{
+			{
+				Revision:   1,
+				Text:       "Thống nhất nội dung Tờ trình 112.",
+				AuthorName: "Đỗ Thị Lan",
+				At:         screentest.SampleMeetingTime.Add(-time.Hour),
+			},
+		}
 	}
 	chairs := func(f *screentest.Fake) {
 		f.ConclusionView.CanApprove = true

@@ -43,8 +43,17 @@ const maxInsertableNotes = 12
 
 // newConclusionForm starts with the draft on the device, or else with the current text.
 func (a *Area) newConclusionForm(meetingID string, item meeting.ItemID, onSaved func()) *conclusionForm {
-	v := &conclusionForm{Area: a, meetingID: meetingID, item: item, onSaved: onSaved, editsSeen: a.editorEdits, scroll: pane.NewScroll(),
-		conclusionView: a.Conclusions.Conclusion(meetingID, item), conflictBanner: pane.NewComponent(), insertableTexts: pane.NewComponent()}
+	v := &conclusionForm{
+		Area:            a,
+		meetingID:       meetingID,
+		item:            item,
+		onSaved:         onSaved,
+		editsSeen:       a.editorEdits,
+		scroll:          pane.NewScroll(),
+		conclusionView:  a.Conclusions.Conclusion(meetingID, item),
+		conflictBanner:  pane.NewComponent(),
+		insertableTexts: pane.NewComponent(),
+	}
 	v.original = v.conclusionView.Item.Conclusion
 	v.EnsureField(a.Shell, conclusionDraftKey(meetingID, item), func() *input.TextField {
 		lines := conclusionFieldLineCount
@@ -68,7 +77,12 @@ func (v *conclusionForm) refresh(notes []minutes.NoteRow) {
 		if conclusion.Revision <= v.original.Revision && (conclusion.Text == "" || !v.Draft.IsOutdated()) {
 			return nil
 		}
-		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, datefmt.Time(conclusion.At.Local())), "", nil)
+		return widget.NewBanner(
+			widget.BannerNotice,
+			i18n.T("conclusion.newer", conclusion.AuthorName, datefmt.Time(conclusion.At.Local())),
+			"",
+			nil,
+		)
 	})
 	model := []any{v.conclusionView.Item.Votes, v.conclusionView.Speakers, notes}
 	if v.insertableTexts.RebuildIfChanged(model, func() fyne.CanvasObject { return v.buildInsertableTexts(notes) }) || changed {
@@ -96,9 +110,20 @@ func (v *conclusionEditor) Model() any {
 func (v *conclusionEditor) Draw() fyne.CanvasObject {
 	if !v.conclusionView.CanWrite {
 		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
-		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
+		return widget.NewTopMiddleBottomLayout(
+			top,
+			pane.FillScrollWithColumn(
+				v.scroll,
+				pane.ListWidth,
+				widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil),
+			),
+			nil,
+		)
 	}
-	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleSecondary)
+	title := widget.NewText(
+		display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)),
+		widget.StyleSecondary,
+	)
 	save := widget.NewButton(i18n.T("conclusion.record"), widget.ButtonFilled, v.save).WithIcon(icons.Check)
 	objects := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.Field}
 	foot := []fyne.CanvasObject{save}
@@ -119,13 +144,23 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 		}
 	}
 	add := func(icon icons.Name, title, subtitle, sentence string) fyne.CanvasObject {
-		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Subtitle: subtitle, Compact: true}, func() { v.insertSentence(sentence) })
+		return widget.NewCard(widget.CardData{
+			Badge:    widget.Badge{Icon: icon},
+			Title:    title,
+			Subtitle: subtitle,
+			Compact:  true,
+		}, func() { v.insertSentence(sentence) })
 	}
 	var voteCards, speakerButtons, written []fyne.CanvasObject
 	for _, vote := range v.conclusionView.Item.Votes {
 		if vote.ResultAnnounced {
 			result := vote.ResultText.Render(i18n.T)
-			voteCards = append(voteCards, add(icons.Vote, result, display.TruncateForPreview(vote.Question), i18n.T("conclusion.vote", vote.Question, result)))
+			voteCards = append(voteCards, add(
+				icons.Vote,
+				result,
+				display.TruncateForPreview(vote.Question),
+				i18n.T("conclusion.vote", vote.Question, result),
+			))
 		}
 	}
 	for _, p := range v.conclusionView.Speakers {

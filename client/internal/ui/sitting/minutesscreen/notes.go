@@ -63,7 +63,10 @@ func (v *tab) refreshNotes() {
 	default:
 		v.speaker.SetText(i18n.T("notes.nobody"))
 	}
-	if v.notes.RebuildIfChanged([]any{v.selectedItem, v.notesView.Rows, v.notesView.Total, v.notesView.Questions, v.lastRemovedNote}, v.buildNoteList) {
+	if v.notes.RebuildIfChanged(
+		[]any{v.selectedItem, v.notesView.Rows, v.notesView.Total, v.notesView.Questions, v.lastRemovedNote},
+		v.buildNoteList,
+	) {
 		v.noteScroll.Refresh()
 	}
 }
@@ -91,15 +94,25 @@ func (v *tab) addNote() {
 func (v *tab) buildNoteList() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if r := v.lastRemovedNote; r != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("notes.removed", datefmt.Time(r.At.Local())), i18n.T("notes.restore"), func() {
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text}))
-			v.lastRemovedNote = nil
-			v.Shell.Update()
-		}))
+		objects = append(objects,
+			widget.NewBanner(widget.BannerInfo, i18n.T("notes.removed", datefmt.Time(r.At.Local())), i18n.T("notes.restore"), func() {
+				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.TakeNote{
+					Item: r.Item,
+					Note: r.ID,
+					At:   r.At,
+					Text: r.Text,
+				}))
+				v.lastRemovedNote = nil
+				v.Shell.Update()
+			}),
+		)
 	}
 	for _, q := range v.notesView.Questions {
-		objects = append(objects, widget.WithPadding(12, 4, widget.NewPanel(widget.Column(4,
-			widget.NewText(i18n.T("question.of", q.AskerName), widget.StyleSecondary), widget.NewText(q.Text, widget.Style{MaxLines: max(1, maxQuestionLines/len(v.notesView.Questions))})))))
+		objects = append(objects, widget.WithPadding(12, 4, widget.NewPanel(widget.Column(
+			4,
+			widget.NewText(i18n.T("question.of", q.AskerName), widget.StyleSecondary),
+			widget.NewText(q.Text, widget.Style{MaxLines: max(1, maxQuestionLines/len(v.notesView.Questions))}),
+		))))
 	}
 	if v.notesView.Total == 0 {
 		objects = append(objects, widget.WithPadding(12, 0, widget.NewText(i18n.T("notes.none"), widget.StyleSecondary)))
@@ -133,7 +146,12 @@ func (v *tab) noteRow(r minutes.NoteRow) fyne.CanvasObject {
 	if r.Speaker == "" {
 		mark = widget.Badge{Icon: icons.Pencil}
 	}
-	return widget.NewCard(widget.CardData{Badge: mark, Title: r.Text, Subtitle: display.JoinWithDots(datefmt.Time(r.At.Local()), r.Speaker, number, by, edited), Compact: true},
+	return widget.NewCard(widget.CardData{
+		Badge:    mark,
+		Title:    r.Text,
+		Subtitle: display.JoinWithDots(datefmt.Time(r.At.Local()), r.Speaker, number, by, edited),
+		Compact:  true,
+	},
 		func() { v.Shell.Push(&noteEditor{Area: v.Area, tab: v, row: r, scroll: pane.NewScroll()}) })
 }
 
@@ -167,8 +185,12 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 			v.tab.insertInConclusion(v.row.Item, v.Field.Text())
 		})))
 	}
-	return v.Shell.FormPage(v.scroll, objects,
-		widget.NewButton(i18n.T("notes.remove"), widget.ButtonPlain, v.remove), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
+	return v.Shell.FormPage(
+		v.scroll,
+		objects,
+		widget.NewButton(i18n.T("notes.remove"), widget.ButtonPlain, v.remove),
+		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save),
+	)
 }
 
 func (v *noteEditor) save() {

@@ -63,10 +63,21 @@ func (a *Area) NewTab(meetingID string, rollCall pane.Tab) pane.Tab {
 	title := widget.StyleBody
 	speaker := widget.StyleSecondary
 	title.MaxLines, speaker.MaxLines = 1, 1
-	return &tab{Area: a, meetingID: meetingID, rollCall: rollCall, part: partNotes, maxListedNotes: notesPageSize,
-		root: pane.NewSpaceFillingComponent(), itemPicker: pane.NewComponent(), itemTitle: widget.NewText("", title),
-		speaker: widget.NewText("", speaker), notes: pane.NewComponent(), noteScroll: pane.NewScroll(),
-		conclusionPart: pane.NewSpaceFillingComponent(), conclusionActions: pane.NewComponent()}
+	return &tab{
+		Area:              a,
+		meetingID:         meetingID,
+		rollCall:          rollCall,
+		part:              partNotes,
+		maxListedNotes:    notesPageSize,
+		root:              pane.NewSpaceFillingComponent(),
+		itemPicker:        pane.NewComponent(),
+		itemTitle:         widget.NewText("", title),
+		speaker:           widget.NewText("", speaker),
+		notes:             pane.NewComponent(),
+		noteScroll:        pane.NewScroll(),
+		conclusionPart:    pane.NewSpaceFillingComponent(),
+		conclusionActions: pane.NewComponent(),
+	}
 }
 
 // Object implements pane.Tab.
@@ -159,7 +170,8 @@ func (v *tab) refreshConclusion() {
 		if isEdited || f.Field.HasFocus() && now.Revision == 0 { // the cursor stays in the field after saving
 			item = f.item
 		}
-		isOutdated := f.editsSeen != v.editorEdits || now.Revision != f.original.Revision && (!isEdited || now.Text == strings.TrimSpace(f.Field.Text()))
+		isOutdated := f.editsSeen != v.editorEdits ||
+			now.Revision != f.original.Revision && (!isEdited || now.Text == strings.TrimSpace(f.Field.Text()))
 		if item != f.item || !f.conclusionView.CanWrite || f.Language != i18n.CurrentLanguage() || isOutdated {
 			v.conclusion = nil
 		}
@@ -182,7 +194,10 @@ func (v *tab) refreshConclusion() {
 		})
 		return
 	}
-	changed := v.conclusionActions.RebuildIfChanged([]any{v.formCount, f.conclusionView.Item.Conclusion, f.isEdited()}, v.buildConclusionActions)
+	changed := v.conclusionActions.RebuildIfChanged(
+		[]any{v.formCount, f.conclusionView.Item.Conclusion, f.isEdited()},
+		v.buildConclusionActions,
+	)
 	if !v.conclusionPart.RebuildIfChanged([]any{v.formCount, f.conclusionView.Item.Number}, v.buildConclusion) && changed {
 		f.scroll.Refresh()
 	}

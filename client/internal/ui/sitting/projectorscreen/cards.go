@@ -26,7 +26,13 @@ const cardTextSizeCount = 5
 
 // headlineStyle returns the style of a card's main text for a size index.
 func headlineStyle(sizeIndex int) widget.Style {
-	return []widget.Style{widget.StyleLargeNumber, widget.StyleLargeNumber.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleCardTitle}[min(sizeIndex, cardTextSizeCount-1)]
+	return []widget.Style{
+		widget.StyleLargeNumber,
+		widget.StyleLargeNumber.Scaled(0.8),
+		widget.StyleTitle,
+		widget.StyleHeading,
+		widget.StyleCardTitle,
+	}[min(sizeIndex, cardTextSizeCount-1)]
 }
 
 // cardFrame places a card between the meeting title and the clock.
@@ -35,7 +41,13 @@ func (p *Page) cardFrame(title string, build func(sizeIndex int) fyne.CanvasObje
 	if title != "" {
 		top = widget.WithPadding(40, 16, p.withEmblem(widget.NewText(title, projectorTitleStyle(title).Colored(theme.SecondaryTextColor))))
 	}
-	return widget.NewTopMiddleBottomLayout(top, pane.FitToProjector(p.slideIndex(), cardTextSizeCount, func(size int) fyne.CanvasObject { return widget.WithPadding(40, 12, build(size)) }), p.footer())
+	return widget.NewTopMiddleBottomLayout(
+		top,
+		pane.FitToProjector(p.slideIndex(), cardTextSizeCount, func(size int) fyne.CanvasObject {
+			return widget.WithPadding(40, 12, build(size))
+		}),
+		p.footer(),
+	)
 }
 
 // messageCard shows a single centered message.
@@ -82,18 +94,27 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 		if first.IsCurrent {
 			key = "agenda.running"
 		}
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleTitle.Colored(theme.AccentColor)), widget.NewText(numberedTitle(first), headlineStyle(size))}
+		objects := []fyne.CanvasObject{
+			widget.NewText(i18n.T(key), widget.StyleTitle.Colored(theme.AccentColor)),
+			widget.NewText(numberedTitle(first), headlineStyle(size)),
+		}
 		if first.Unit != "" {
 			objects = append(objects, widget.NewText(first.Unit, widget.StyleHeading.Colored(theme.SecondaryTextColor)))
 		}
 		if limit := cardTextSizeCount - 1 - size; len(rest) > 0 && limit > 0 {
 			shown := rest[:min(limit, len(rest))]
-			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("projector.then"), widget.StyleHeading.Colored(theme.SecondaryTextColor)))
+			objects = append(objects,
+				widget.Divider(),
+				widget.NewText(i18n.T("projector.then"), widget.StyleHeading.Colored(theme.SecondaryTextColor)),
+			)
 			for _, i := range shown {
 				objects = append(objects, widget.NewText(numberedTitle(i), widget.StyleHeading))
 			}
 			if more := len(rest) - len(shown); more > 0 {
-				objects = append(objects, widget.NewText(i18n.T("projector.more_items", more), widget.StyleHeading.Colored(theme.SecondaryTextColor)))
+				objects = append(objects, widget.NewText(
+					i18n.T("projector.more_items", more),
+					widget.StyleHeading.Colored(theme.SecondaryTextColor),
+				))
 			}
 		}
 		return widget.Column(14, objects...)
@@ -110,7 +131,11 @@ func (p *Page) conclusionCard() fyne.CanvasObject {
 			state = widget.NewText(i18n.T("conclusion.approved"), widget.StyleHeading.Colored(theme.AccentColor))
 		}
 		styles := []widget.Style{widget.StyleTitle.Scaled(1.2), widget.StyleTitle, widget.StyleHeading, widget.StyleCardTitle}
-		return widget.Column(14, widget.Row(20, 0, widget.NewText(i18n.T("conclusion.title"), widget.StyleTitle), state), pane.Paragraphs(is.Text, styles[min(size, len(styles)-1)]))
+		return widget.Column(
+			14,
+			widget.Row(20, 0, widget.NewText(i18n.T("conclusion.title"), widget.StyleTitle), state),
+			pane.Paragraphs(is.Text, styles[min(size, len(styles)-1)]),
+		)
 	})
 }
 
@@ -136,10 +161,16 @@ func (p *Page) welcomeCard() fyne.CanvasObject {
 	return p.cardFrame("", func(size int) fyne.CanvasObject {
 		joinObjects := p.buildJoinInstructions()
 		if v.Title == "" {
-			return widget.Column(20, append([]fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, headlineStyle(size).Centered()))}, joinObjects...)...)
+			return widget.Column(
+				20,
+				append([]fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, headlineStyle(size).Centered()))}, joinObjects...)...,
+			)
 		}
 		name := widget.NewText(v.Title, headlineStyle(min(size+1, 2))) // always the largest text
-		objects := []fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.SecondaryTextColor))), name}
+		objects := []fyne.CanvasObject{
+			p.withEmblem(widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.SecondaryTextColor))),
+			name,
+		}
 		if when := p.startTimeAndVenueText(); when != "" {
 			objects = append(objects, widget.NewText(when, widget.StyleHeading.Colored(theme.AccentColor)))
 		}
@@ -166,7 +197,10 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 		return nil
 	}
 	part, from := voteview.PaginateSlide(v.ExpectedAttendees, limit, slide)
-	out := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("projector.expected"), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
+	out := []fyne.CanvasObject{
+		widget.Divider(),
+		widget.NewText(i18n.T("projector.expected"), widget.StyleHeading.Colored(theme.SecondaryTextColor)),
+	}
 	var names []fyne.CanvasObject
 	for _, e := range part {
 		name := e.Name
@@ -176,7 +210,10 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 		names = append(names, widget.NewText(display.JoinWithDots(name, e.Position), widget.StyleCardTitle))
 	}
 	if v.GuestCount > 0 {
-		names = append(names, widget.NewText(i18n.T("projector.guests", v.GuestCount), widget.StyleCardTitle.Colored(theme.SecondaryTextColor)))
+		names = append(names, widget.NewText(
+			i18n.T("projector.guests", v.GuestCount),
+			widget.StyleCardTitle.Colored(theme.SecondaryTextColor),
+		))
 	}
 	return append(out, widget.Column(3, append(names, voteview.SlidePageIndicator(from, len(part), len(v.ExpectedAttendees))...)...))
 }
@@ -191,7 +228,10 @@ func (p *Page) buildJoinInstructions() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewText(v.JoinURL, widget.StyleCardTitle.Centered()))
 	}
 	if v.ShortKeyFingerprint != "" {
-		out = append(out, widget.NewText(i18n.T("projector.code")+": "+v.ShortKeyFingerprint, widget.StyleCardTitle.Centered().Colored(theme.SecondaryTextColor)))
+		out = append(out, widget.NewText(
+			i18n.T("projector.code")+": "+v.ShortKeyFingerprint,
+			widget.StyleCardTitle.Centered().Colored(theme.SecondaryTextColor),
+		))
 	}
 	return out
 }

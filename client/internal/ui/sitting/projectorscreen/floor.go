@@ -19,13 +19,21 @@ func (p *Page) floorLine() fyne.CanvasObject {
 	}
 	var parts []fyne.CanvasObject
 	if v.SpeakerName != "" {
-		parts = append(parts, widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(i18n.T("projector.speaks", v.SpeakerName), widget.StyleStrong)))
+		parts = append(parts, widget.Row(
+			8,
+			-1,
+			widget.NewIcon(icons.Hand, theme.Foreground, 22),
+			widget.NewText(i18n.T("projector.speaks", v.SpeakerName), widget.StyleStrong),
+		))
 	}
 	if v.SpeakerClock != nil {
 		parts = append(parts, p.speakerTime)
 	}
 	if v.NextSpeakerName != "" {
-		parts = append(parts, widget.NewText(i18n.T("projector.next_speaker", v.NextSpeakerName), widget.StyleStrong.Colored(theme.AccentColor)))
+		parts = append(parts, widget.NewText(
+			i18n.T("projector.next_speaker", v.NextSpeakerName),
+			widget.StyleStrong.Colored(theme.AccentColor),
+		))
 	}
 	return widget.NewWrappingRow(20, parts...)
 }

@@ -39,7 +39,9 @@ func showProjector(t *testing.T, size fyne.Size, change func(*chair.ProjectorVie
 }
 
 func isOnScreen(s *screentest.Harness, text string) bool {
-	return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool { return strings.Contains(e.Text, text) })
+	return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool {
+		return strings.Contains(e.Text, text)
+	})
 }
 
 func TestNextSpeakerAndClockAreShown(t *testing.T) {
@@ -76,8 +78,13 @@ func TestSeatingPlanNamesEverybodyWithoutATap(t *testing.T) {
 			layout := seating.NewLayout(shape, 30)
 			seats := rollcall.SeatsView{Shape: shape, Width: layout.Width, Height: layout.Height}
 			for i, at := range layout.Seats {
-				seats.Seats = append(seats.Seats, rollcall.SeatRow{Number: i + 1, Location: at, Presence: []attendance.Presence{attendance.Present, attendance.Absent, ""}[max(i%9-6, 0)],
-					IsSpeaking: i == 4, Person: device.PersonRow{ID: "p", Name: fmt.Sprintf("Nguyễn Thị Hương %02d", i+1)}})
+				seats.Seats = append(seats.Seats, rollcall.SeatRow{
+					Number:     i + 1,
+					Location:   at,
+					Presence:   []attendance.Presence{attendance.Present, attendance.Absent, ""}[max(i%9-6, 0)],
+					IsSpeaking: i == 4,
+					Person:     device.PersonRow{ID: "p", Name: fmt.Sprintf("Nguyễn Thị Hương %02d", i+1)},
+				})
 			}
 			s := showProjector(t, size, func(v *chair.ProjectorView) {
 				v.Mode = meeting.ProjectorSeats
@@ -107,7 +114,9 @@ func TestEmblemIsShown(t *testing.T) {
 	for _, phase := range []meeting.Phase{meeting.Published, meeting.Paused, meeting.Closed} {
 		s.Fake.ProjectorView.Phase = phase
 		s.Update()
-		if !slices.ContainsFunc(screentest.FindAll[*canvas.Image](s), func(i *canvas.Image) bool { return i.Image != nil && i.Image.Bounds() == img.Rect }) {
+		if !slices.ContainsFunc(screentest.FindAll[*canvas.Image](s), func(i *canvas.Image) bool {
+			return i.Image != nil && i.Image.Bounds() == img.Rect
+		}) {
 			t.Errorf("%s: no emblem", phase)
 		}
 		s.AssertScreenshot("wall-emblem-" + string(phase))

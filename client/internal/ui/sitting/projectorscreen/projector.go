@@ -63,8 +63,12 @@ type Page struct {
 
 // NewPage returns the projector view.
 func (a *Area) NewPage() *Page {
-	p := &Page{Area: a, pageView: pageview.NewPageView(),
-		speakerTime: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock), voteTime: widget.NewText("", widget.StyleLargeNumber)}
+	p := &Page{
+		Area:        a,
+		pageView:    pageview.NewPageView(),
+		speakerTime: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock),
+		voteTime:    widget.NewText("", widget.StyleLargeNumber),
+	}
 	p.inkView = inkview.New(p.pageView, inkview.Callbacks{})
 	p.pageView.SetMargin(4)
 	p.pageView.SetFitMode(pageview.FitText)
@@ -95,7 +99,13 @@ func (p *Page) slideIndex() int {
 // showsCurrentItem reports whether the projector shows the vote or the page of the running item.
 func (p *Page) showsCurrentItem() bool {
 	v := p.projectorView
-	return v.Phase == meeting.Open && !v.CurrentItemHidden && v.Item.ID != "" && v.Mode != meeting.ProjectorAgenda && v.Mode != meeting.ProjectorTitle && !p.showsConclusion() && len(v.Seats.Seats) == 0
+	return v.Phase == meeting.Open &&
+		!v.CurrentItemHidden &&
+		v.Item.ID != "" &&
+		v.Mode != meeting.ProjectorAgenda &&
+		v.Mode != meeting.ProjectorTitle &&
+		!p.showsConclusion() &&
+		len(v.Seats.Seats) == 0
 }
 
 // showsConclusion reports whether the projector shows the conclusion of the running item.
@@ -292,7 +302,9 @@ func (p *Page) hideStaleVoteResult() {
 		p.hasMovedOn = false
 	}
 	isNew := func(q agenda.Question) bool { return !slices.Contains(p.questionsWhenResultShown, q) }
-	p.hasMovedOn = p.hasMovedOn || p.presentedPageWhenResultShown != p.projectorView.Position || slices.ContainsFunc(p.projectorView.Questions, isNew)
+	p.hasMovedOn = p.hasMovedOn ||
+		p.presentedPageWhenResultShown != p.projectorView.Position ||
+		slices.ContainsFunc(p.projectorView.Questions, isNew)
 	if p.hasMovedOn {
 		p.projectorView.Vote = nil
 	}
@@ -345,10 +357,14 @@ func (p *Page) header() fyne.CanvasObject {
 	}
 	objects := append(titles, widget.NewText(item, style))
 	stretch := len(objects) - 1
-	if v.SpeakerName == "" && (utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter) { // a long title displaces the name of someone who only turns pages
+	if v.SpeakerName == "" && (utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter) {
+		// a long title displaces the name of someone who only turns pages
 		objects = append(objects, p.presenterLabel()...)
 	}
-	objects = append(objects, widget.NewText(i18n.T("projector.page", v.Page, v.PageCount), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
+	objects = append(objects, widget.NewText(
+		i18n.T("projector.page", v.Page, v.PageCount),
+		widget.StyleStrong.Colored(theme.SecondaryTextColor),
+	))
 	// While offline, the last page stays visible with a small indicator.
 	if mark := display.ConnectionChip(v.Status); mark != nil {
 		objects = append(objects, mark)
@@ -368,7 +384,14 @@ func (p *Page) presenterLabel() []fyne.CanvasObject {
 	if v.PresenterIsReporter {
 		who = "presenter.is"
 	}
-	return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Presentation, theme.Foreground, 22), widget.NewText(i18n.T(who, v.PresenterName), widget.StyleStrong))}
+	return []fyne.CanvasObject{
+		widget.Row(
+			8,
+			-1,
+			widget.NewIcon(icons.Presentation, theme.Foreground, 22),
+			widget.NewText(i18n.T(who, v.PresenterName), widget.StyleStrong),
+		),
+	}
 }
 
 // footer shows the speakers, the time and the connection state on screens without a page.

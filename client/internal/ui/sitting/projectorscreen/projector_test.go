@@ -30,7 +30,12 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 	f.ProjectorView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
 	see := func(change func(*chair.ProjectorView)) string {
 		change(&f.ProjectorView)
-		s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, projectorSizes[0])
+		s := screentest.New(
+			t,
+			f,
+			shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
+			projectorSizes[0],
+		)
 		var out []string
 		for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
 			out = append(out, x.Text)
@@ -41,7 +46,9 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 	if !strings.Contains(got, "10/12/2026") || !strings.Contains(got, i18n.T("conclusion.open")) {
 		t.Errorf("%s", got)
 	}
-	if got := see(func(v *chair.ProjectorView) { v.Item.Conclusion.ApprovedAt = screentest.SampleMeetingTime }); !strings.Contains(got, i18n.T("conclusion.approved")) {
+	if got := see(func(v *chair.ProjectorView) {
+		v.Item.Conclusion.ApprovedAt = screentest.SampleMeetingTime
+	}); !strings.Contains(got, i18n.T("conclusion.approved")) {
 		t.Errorf("approved: %s", got)
 	}
 	if got := see(func(v *chair.ProjectorView) { v.CurrentItemHidden = true }); strings.Contains(got, "10/12/2026") {
@@ -52,7 +59,13 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 // The projector cannot scroll, so content must fit completely or be omitted.
 func TestExtremeDataFitsProjector(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	for _, size := range []fyne.Size{{Width: 1024, Height: 768}, {Width: 1280, Height: 720}, {Width: 1920, Height: 1080}, {Width: 3840, Height: 2160}, {Width: 720, Height: 1280}} {
+	for _, size := range []fyne.Size{
+		{Width: 1024, Height: 768},
+		{Width: 1280, Height: 720},
+		{Width: 1920, Height: 1080},
+		{Width: 3840, Height: 2160},
+		{Width: 720, Height: 1280},
+	} {
 		for name, change := range map[string]func(*chair.ProjectorView){
 			"page":    func(*chair.ProjectorView) {},
 			"welcome": func(v *chair.ProjectorView) { v.Phase = meeting.Published },
@@ -67,7 +80,12 @@ func TestExtremeDataFitsProjector(t *testing.T) {
 				f.ProjectorView.PresenterName = screentest.LongName
 				f.ProjectorView.RoomName = screentest.LongName
 				change(&f.ProjectorView)
-				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, size)
+				s := screentest.New(
+					t,
+					f,
+					shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
+					size,
+				)
 				s.Update()
 				for _, what := range uitest.LayoutProblems(s.Window.Canvas()) {
 					t.Error(what)
@@ -80,7 +98,12 @@ func TestExtremeDataFitsProjector(t *testing.T) {
 func TestProjectorSaysWhyABlockedDocumentIsGone(t *testing.T) { // [A23]
 	f := screentest.FakeWithExtremeData()
 	f.ProjectorView = screentest.SampleProjector()
-	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, projectorSizes[0])
+	s := screentest.New(
+		t,
+		f,
+		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
+		projectorSizes[0],
+	)
 	s.Update()
 	f.Doc.Withheld = true
 	f.Doc = nil
@@ -97,16 +120,27 @@ func projectorStates() []struct {
 	change func(*chair.ProjectorView)
 } {
 	comes := []chair.ExpectedAttendee{
-		{Name: "Trần Minh Khôi", Position: "Chủ tịch Ủy ban nhân dân"}, {Name: "Nguyễn Thị Hòa", Position: "Phó Chủ tịch Ủy ban nhân dân"},
-		{Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", StandInFor: "Vũ Đình Nam"}, {Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính"},
-		{Name: "Đỗ Văn Hưng", Position: "Giám đốc Sở Xây dựng"}, {Name: "Hoàng Quốc Việt", Position: "Giám đốc Sở Y tế"},
-		{Name: "Bùi Thị Lan", Position: "Giám đốc Sở Nội vụ"}, {Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"}, {Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
+		{Name: "Trần Minh Khôi", Position: "Chủ tịch Ủy ban nhân dân"},
+		{Name: "Nguyễn Thị Hòa", Position: "Phó Chủ tịch Ủy ban nhân dân"},
+		{Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", StandInFor: "Vũ Đình Nam"},
+		{Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính"},
+		{Name: "Đỗ Văn Hưng", Position: "Giám đốc Sở Xây dựng"},
+		{Name: "Hoàng Quốc Việt", Position: "Giám đốc Sở Y tế"},
+		{Name: "Bùi Thị Lan", Position: "Giám đốc Sở Nội vụ"},
+		{Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"},
+		{Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
 	}
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	vote := func(v *chair.ProjectorView) *votes.VoteOnProjector {
-		out := &votes.VoteOnProjector{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
-			Mode: poll.NamesShownLive, State: meeting.AcceptingBallots, VotedCount: 14, VoterCount: 19}
+		out := &votes.VoteOnProjector{
+			VoteRef:    agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"},
+			Question:   "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
+			Mode:       poll.NamesShownLive,
+			State:      meeting.AcceptingBallots,
+			VotedCount: 14,
+			VoterCount: 19,
+		}
 		for _, o := range p.Options {
 			out.Choices = append(out.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
 		}
@@ -151,10 +185,21 @@ func projectorStates() []struct {
 				voteCards.Named[id] = poll.Ballot{Marks: []int{i / 16}}
 			}
 			t := poll.Tally(p, roll, voteCards)
-			shown.Result = &votes.VoteResult{Verdict: t.Verdict, Headline: t.VerdictHeadline(p), Sentence: t.VerdictSentence(p), RuleCitation: t.Rule.SourcePhrase(),
-				MemberCount: t.Members, PresentCount: t.Present, VoterCount: t.Voters, BallotCount: t.Cast}
+			shown.Result = &votes.VoteResult{
+				Verdict:      t.Verdict,
+				Headline:     t.VerdictHeadline(p),
+				Sentence:     t.VerdictSentence(p),
+				RuleCitation: t.Rule.SourcePhrase(),
+				MemberCount:  t.Members,
+				PresentCount: t.Present,
+				VoterCount:   t.Voters,
+				BallotCount:  t.Cast,
+			}
 			for i, o := range t.Options {
-				shown.Result.OptionResults = append(shown.Result.OptionResults, votes.OptionResult{Choice: shown.Choices[i], VoteCount: o.Count})
+				shown.Result.OptionResults = append(shown.Result.OptionResults, votes.OptionResult{
+					Choice:    shown.Choices[i],
+					VoteCount: o.Count,
+				})
 			}
 		}},
 		{"conclusion", func(v *chair.ProjectorView) {
@@ -191,7 +236,12 @@ func TestProjectorScreenshots(t *testing.T) {
 			t.Run(name, func(t *testing.T) {
 				f := screentest.SignedInFake()
 				w.change(&f.ProjectorView)
-				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, size)
+				s := screentest.New(
+					t,
+					f,
+					shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
+					size,
+				)
 				s.AssertScreenshot(name)
 			})
 		}
@@ -211,7 +261,12 @@ func TestProjectorTextIsLargeEnough(t *testing.T) {
 				t.Run(fmt.Sprintf("%s %.0f %s", w.name, size.Height, l), func(t *testing.T) {
 					f := screentest.SignedInFake()
 					w.change(&f.ProjectorView)
-					s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: l, Mode: theme.Light, Scale: 1}, ShowProjectorView: true}, size)
+					s := screentest.New(
+						t,
+						f,
+						shell.Options{Preferences: shell.Preferences{Language: l, Mode: theme.Light, Scale: 1}, ShowProjectorView: true},
+						size,
+					)
 					for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
 						if x.Kind == "line" && float32(x.H) < minLineHeightFraction*size.Height {
 							t.Errorf("%d of %.0f high: %q", x.H, size.Height, x.Text)
@@ -236,7 +291,12 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 		}
 	}
 	f.ProjectorView.Items = screentest.SampleMeeting().Items[1:]
-	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, screentest.ProjectorSize)
+	s := screentest.New(
+		t,
+		f,
+		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
+		screentest.ProjectorSize,
+	)
 	question := f.ProjectorView.Vote.Question[:20]
 	see := func(w meeting.ProjectorView) string {
 		f.ProjectorView.Mode = w
@@ -260,7 +320,12 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 		t.Errorf("the title: %s", got)
 	}
 	f.ProjectorView.CurrentItemHidden = true
-	for _, w := range []meeting.ProjectorView{meeting.ProjectorAuto, meeting.ProjectorAgenda, meeting.ProjectorPage, meeting.ProjectorTitle} {
+	for _, w := range []meeting.ProjectorView{
+		meeting.ProjectorAuto,
+		meeting.ProjectorAgenda,
+		meeting.ProjectorPage,
+		meeting.ProjectorTitle,
+	} {
 		if got := see(w); strings.Contains(got, "Dự toán") || !strings.Contains(got, i18n.T("state.restricted_now")) {
 			t.Errorf("restricted, chosen %q: %s", w, got)
 		}
@@ -279,7 +344,11 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 	place := func(page int, top, height float64) pageview.PageRect {
 		f.ProjectorView.Page = page
 		f.ProjectorView.Position.Place.Page = page
-		f.ProjectorView.Viewport = &session.Viewport{Page: meeting.PageRef{Document: f.ProjectorView.Position.Place.Document, Page: page}, Top: top, Height: height}
+		f.ProjectorView.Viewport = &session.Viewport{
+			Page:   meeting.PageRef{Document: f.ProjectorView.Position.Place.Document, Page: page},
+			Top:    top,
+			Height: height,
+		}
 		s.Update()
 		return p.pageView.VisibleRect()
 	}
@@ -303,7 +372,12 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 
 func TestProjectorHidesRestrictedItem(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true}, screentest.ProjectorSize)
+	s := screentest.New(
+		t,
+		f,
+		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
+		screentest.ProjectorSize,
+	)
 	if !s.ShowsText("2. Dự toán ngân sách nhà nước năm 2027") {
 		t.Fatal("the running item is not named")
 	}

@@ -27,7 +27,13 @@ func (p *Page) seatingPlan() fyne.CanvasObject {
 	v := p.projectorView.Seats
 	var seats, occupied []chart.Seat
 	for _, s := range v.Seats {
-		seat := chart.Seat{X: float32(s.Location.X), Y: float32(s.Location.Y), Number: s.Number, Name: s.Person.Name, State: display.SeatState(s)}
+		seat := chart.Seat{
+			X:      float32(s.Location.X),
+			Y:      float32(s.Location.Y),
+			Number: s.Number,
+			Name:   s.Person.Name,
+			State:  display.SeatState(s),
+		}
 		if s.IsGuest {
 			seat.Name = i18n.T("role.guest")
 		}
@@ -44,7 +50,9 @@ func (p *Page) seatingPlan() fyne.CanvasObject {
 	if plan.FitsFullNames(size) {
 		return widget.NewTopMiddleBottomLayout(top, plan, footer)
 	}
-	names := pane.FitToProjector(p.slideIndex(), 2, func(sizeIndex int) fyne.CanvasObject { return seatNames(occupied, p.slideIndex(), sizeIndex) })
+	names := pane.FitToProjector(p.slideIndex(), 2, func(sizeIndex int) fyne.CanvasObject {
+		return seatNames(occupied, p.slideIndex(), sizeIndex)
+	})
 	return widget.NewTopMiddleBottomLayout(top, container.New(planAndNamesLayout{}, plan.WithNumbersOnly(), names), footer)
 }
 
@@ -58,8 +66,10 @@ func seatNames(seats []chart.Seat, slide, sizeIndex int) fyne.CanvasObject {
 			style.Color = theme.AccentColor
 		}
 		column := 2 * i / (len(part) + len(part)%2)
-		columns[column] = append(columns[column], widget.Row(6, 1, widget.NewIcon(cmp.Or(s.State.Icon(), icons.Minus), theme.SecondaryTextColor, 16),
-			widget.NewText(strconv.Itoa(s.Number)+". "+s.Name, style)))
+		columns[column] = append(columns[column],
+			widget.Row(6, 1, widget.NewIcon(cmp.Or(s.State.Icon(), icons.Minus), theme.SecondaryTextColor, 16),
+				widget.NewText(strconv.Itoa(s.Number)+". "+s.Name, style)),
+		)
 	}
 	list := pane.EqualHalves(widget.Column(2, columns[0]...), widget.Column(2, columns[1]...))
 	return widget.Column(4, append([]fyne.CanvasObject{list}, voteview.SlidePageIndicator(from, len(part), len(seats))...)...)

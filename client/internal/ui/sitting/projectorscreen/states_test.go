@@ -16,11 +16,17 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
 	return []screentest.Case{
-		{"projector-long-en", func() *screentest.Fake {
-			f := screentest.SignedInFake()
-			f.ProjectorView.Item = f.MeetingView.Items[2]
-			f.ProjectorView.Status.ConnState = session.ConnOffline
-			return f
-		}, shell.Options{Preferences: screentest.EnglishOptions(theme.Dark).Preferences, ShowProjectorView: true}, screentest.ProjectorSize, nil},
+		{
+			"projector-long-en",
+			func() *screentest.Fake {
+				f := screentest.SignedInFake()
+				f.ProjectorView.Item = f.MeetingView.Items[2]
+				f.ProjectorView.Status.ConnState = session.ConnOffline
+				return f
+			},
+			shell.Options{Preferences: screentest.EnglishOptions(theme.Dark).Preferences, ShowProjectorView: true},
+			screentest.ProjectorSize,
+			nil,
+		},
 	}
 }

@@ -80,11 +80,13 @@ func (v *serviceRequestPage) Model() any {
 func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.requestsView.CanSendAnnouncements { // placed first because the list of calls may be long
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("announcement.title"), widget.ButtonTinted, func() {
-			(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.requestsView.Item}).show()
-		}).WithIcon(icons.Send), widget.NewButton(i18n.T("announcement.alone"), widget.ButtonTinted, func() {
-			v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
-		}).WithIcon(icons.User)))
+		objects = append(objects,
+			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("announcement.title"), widget.ButtonTinted, func() {
+				(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.requestsView.Item}).show()
+			}).WithIcon(icons.Send), widget.NewButton(i18n.T("announcement.alone"), widget.ButtonTinted, func() {
+				v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
+			}).WithIcon(icons.User)),
+		)
 	}
 	if v.requestsView.CanHandleRequests && len(v.requestsView.OpenRequests) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("service.nobody"), widget.StyleSecondary))
@@ -95,7 +97,11 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	if v.requestsView.CanRequestAssistance {
 		objects = append(objects, v.buildOwnRequestsSection()...)
 	}
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(
+		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		pane.FillScrollWithColumn(v.scroll, 680, objects...),
+		nil,
+	)
 }
 
 // buildPendingRequestPanel shows a pending assistance request with the buttons to handle it.
@@ -113,8 +119,13 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 	if c.State == secretariat.ServiceRequestSeen {
 		seen = serviceRequestStateLabel(c.ServiceRequest)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), c.Requester.Name), widget.StyleHeading),
-		widget.NewText(display.JoinWithDots(datefmt.Time(c.RequestedAt.Local()), seat, c.Requester.FullPosition(), seen), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{
+		widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), c.Requester.Name), widget.StyleHeading),
+		widget.NewText(
+			display.JoinWithDots(datefmt.Time(c.RequestedAt.Local()), seat, c.Requester.FullPosition(), seen),
+			widget.StyleSecondary,
+		),
+	}
 	if c.Text != "" {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}
@@ -136,11 +147,17 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 	for _, kind := range secretariat.ServiceKinds {
 		if kind != secretariat.ServiceKindQuestion {
 			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonTinted, func() {
-				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind}))
+				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.RequestService{
+					Call: secretariat.ServiceRequestID(uuid.NewString()),
+					Type: kind,
+				}))
 			}))
 		}
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("service.need"), widget.StyleHeading), widget.NewWrappingRow(theme.Gap, buttons...)}
+	objects := []fyne.CanvasObject{
+		widget.NewText(i18n.T("service.need"), widget.StyleHeading),
+		widget.NewWrappingRow(theme.Gap, buttons...),
+	}
 	for _, c := range v.requestsView.OwnRequests {
 		state := serviceRequestStateLabel(c)
 		if slices.Contains(v.requestsView.UnsentRequests, c.ID) {
@@ -151,16 +168,24 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 			objects = append(objects, caption)
 			continue
 		}
-		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("service.withdraw"), widget.ButtonTinted, func() {
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: c.ID, State: secretariat.ServiceRequestWithdrawn}))
-		})))
+		objects = append(objects,
+			widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("service.withdraw"), widget.ButtonTinted, func() {
+				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{
+					Call:  c.ID,
+					State: secretariat.ServiceRequestWithdrawn,
+				}))
+			})),
+		)
 	}
 	v.EnsureField(v.Shell, "call/"+v.meetingID, func() *input.TextField {
 		text := input.NewTextField(i18n.T("service.ask"), "")
 		text.OnSubmitted = func(string) { v.sendQuestion() }
 		return text
 	})
-	return append(objects, v.Field, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.ButtonTinted, v.sendQuestion).WithIcon(icons.Send)))
+	return append(objects, v.Field, widget.NewWrappingRow(
+		theme.Gap,
+		widget.NewButton(i18n.T("common.send"), widget.ButtonTinted, v.sendQuestion).WithIcon(icons.Send),
+	))
 }
 
 func (v *serviceRequestPage) sendQuestion() {
@@ -168,7 +193,11 @@ func (v *serviceRequestPage) sendQuestion() {
 		return // an empty question is an accidental tap
 	}
 	if !v.SubmitText(secretariat.MaxServiceTextLen, func(text string) error {
-		return v.Commands.Submit(v.meetingID, meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: secretariat.ServiceKindQuestion, Text: text})
+		return v.Commands.Submit(v.meetingID, meeting.RequestService{
+			Call: secretariat.ServiceRequestID(uuid.NewString()),
+			Type: secretariat.ServiceKindQuestion,
+			Text: text,
+		})
 	}) {
 		v.scroll.Refresh()
 		return
@@ -191,16 +220,27 @@ type announcementForm struct {
 }
 
 func (v *announcementForm) show() {
-	v.EnsureField(v.Shell, "notice/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("announcement.text"), "", 3) })
+	v.EnsureField(v.Shell, "notice/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField {
+		return input.NewTextArea(i18n.T("announcement.text"), "", 3)
+	})
 	objects := []fyne.CanvasObject{v.Field}
 	if v.recipient.ID != "" {
 		objects = []fyne.CanvasObject{widget.NewText(i18n.T("announcement.to", v.recipient.Name), widget.StyleBody), v.Field}
 	}
 	if v.item != "" {
 		at := map[bool]int{true: 1}[v.isAboutCurrentAgendaItem]
-		objects = append(objects, input.NewChoice([]string{i18n.T("announcement.all"), i18n.T("announcement.item")}, at, func(i int) { v.isAboutCurrentAgendaItem = i == 1 }))
+		objects = append(objects, input.NewChoice(
+			[]string{i18n.T("announcement.all"), i18n.T("announcement.item")},
+			at,
+			func(i int) { v.isAboutCurrentAgendaItem = i == 1 },
+		))
 	}
-	v.Shell.ShowForm(shell.FormDialog{Title: i18n.T("announcement.title"), SubmitLabel: i18n.T("common.send"), Objects: objects, Submit: v.send})
+	v.Shell.ShowForm(shell.FormDialog{
+		Title:       i18n.T("announcement.title"),
+		SubmitLabel: i18n.T("common.send"),
+		Objects:     objects,
+		Submit:      v.send,
+	})
 }
 
 func (v *announcementForm) send() bool {
@@ -209,12 +249,18 @@ func (v *announcementForm) send() bool {
 		item = v.item
 	}
 	if !v.SubmitText(secretariat.MaxAnnouncementTextLen, func(text string) error {
-		return v.Commands.Submit(v.meetingID, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: v.recipient.ID, Text: text})
+		return v.Commands.Submit(v.meetingID, meeting.Announce{
+			Notice: secretariat.AnnouncementID(uuid.NewString()),
+			Item:   item,
+			To:     v.recipient.ID,
+			Text:   text,
+		})
 	}) {
 		return false
 	}
 	if v.requestBeingAnswered != "" {
-		_ = v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: v.requestBeingAnswered, State: secretariat.ServiceRequestDone}) // fails only if someone else has already served the call
+		// fails only if someone else has already served the call
+		_ = v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: v.requestBeingAnswered, State: secretariat.ServiceRequestDone})
 	}
 	v.Draft.Discard()
 	v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "announcement.sent")
@@ -240,10 +286,16 @@ func (v *recipientPicker) Model() any {
 func (v *recipientPicker) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, p := range v.recipients {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition()}, func() {
-			v.Shell.Pop()
-			(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: p}).show()
-		}))
+		objects = append(objects,
+			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition()}, func() {
+				v.Shell.Pop()
+				(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: p}).show()
+			}),
+		)
 	}
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(
+		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		pane.FillScrollWithColumn(v.scroll, 680, objects...),
+		nil,
+	)
 }

@@ -81,14 +81,21 @@ func TestAnnouncementStaysUntilDismissed(t *testing.T) {
 
 func TestServiceCallScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	english := shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
+	english := shell.Options{
+		Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1},
+		PickFiles:   screentest.StubPickFiles,
+		Consoles:    screentest.StubConsoles,
+	}
 	for name, c := range map[string]struct {
 		serve bool
 		size  fyne.Size
 		look  shell.Options
 	}{
-		"calls": {false, screentest.TabletSize, screentest.VietnameseOptions(1)}, "calls-phone": {false, screentest.PhoneSize, screentest.VietnameseOptions(1)}, "calls-200": {false, screentest.PhoneSize, screentest.VietnameseOptions(2)},
-		"calls-served": {true, screentest.TabletSize, screentest.VietnameseOptions(1)}, "calls-served-dark": {true, fyne.NewSize(800, 1280), english},
+		"calls":             {false, screentest.TabletSize, screentest.VietnameseOptions(1)},
+		"calls-phone":       {false, screentest.PhoneSize, screentest.VietnameseOptions(1)},
+		"calls-200":         {false, screentest.PhoneSize, screentest.VietnameseOptions(2)},
+		"calls-served":      {true, screentest.TabletSize, screentest.VietnameseOptions(1)},
+		"calls-served-dark": {true, fyne.NewSize(800, 1280), english},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := screentest.New(t, screentest.FakeWithServiceCalls(c.serve), c.look, c.size)

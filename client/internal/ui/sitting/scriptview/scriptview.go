@@ -63,7 +63,11 @@ func (p *Panel) Refresh(meetingID string, item agenda.ItemRow) bool {
 			text.Title = i18n.T("script.write")
 			text.Badge.Icon = icons.Pencil
 		}
-		return widget.Column(4, widget.NewText(i18n.T("script.title"), widget.StyleCardTitle), widget.NewCard(text, func() { p.openEditor(meetingID, item, onSaved) }))
+		return widget.Column(
+			4,
+			widget.NewText(i18n.T("script.title"), widget.StyleCardTitle),
+			widget.NewCard(text, func() { p.openEditor(meetingID, item, onSaved) }),
+		)
 	})
 }
 
@@ -80,13 +84,26 @@ func (p *Panel) Build(meetingID string, item agenda.ItemRow, onSaved func()) fyn
 	}
 	var buttons []fyne.CanvasObject
 	if utf8.RuneCountInString(script) > maxPreviewRunes {
-		buttons = append(buttons, widget.NewButton(i18n.T("script.read"), widget.ButtonTinted, func() { p.OpenWholeText(meetingID, item) }).WithIcon(icons.BookOpen))
+		buttons = append(buttons,
+			widget.NewButton(i18n.T("script.read"), widget.ButtonTinted, func() { p.OpenWholeText(meetingID, item) }).
+				WithIcon(icons.BookOpen),
+		)
 	}
 	if canEdit {
 		buttons = append(buttons, widget.NewButton(i18n.T("script.edit"), widget.ButtonPlain, edit).WithIcon(icons.Pencil))
 	}
-	heading := widget.Row(8, 1, widget.NewIcon(icons.Lock, theme.SecondaryTextColor, 20), widget.NewText(i18n.T("script.title"), widget.StyleStrong.Colored(theme.SecondaryTextColor)))
-	return widget.NewPanel(widget.Column(8, heading, pane.Paragraphs(display.Truncate(script, maxPreviewRunes), widget.StyleBody), widget.NewWrappingRow(theme.Gap, buttons...)))
+	heading := widget.Row(
+		8,
+		1,
+		widget.NewIcon(icons.Lock, theme.SecondaryTextColor, 20),
+		widget.NewText(i18n.T("script.title"), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
+	)
+	return widget.NewPanel(widget.Column(
+		8,
+		heading,
+		pane.Paragraphs(display.Truncate(script, maxPreviewRunes), widget.StyleBody),
+		widget.NewWrappingRow(theme.Gap, buttons...),
+	))
 }
 
 func itemHeading(item agenda.ItemRow) fyne.CanvasObject {
@@ -102,7 +119,13 @@ func (p *Panel) OpenWholeText(meetingID string, item agenda.ItemRow) {
 		script, _ = p.service.Script(meetingID, item.ID)
 		return script, script != ""
 	}, func() fyne.CanvasObject {
-		return pane.FormLayout(i18n.T("script.title"), p.closePage, nil, itemHeading(item), pane.Paragraphs(script, widget.StyleBody.Scaled(1.25)))
+		return pane.FormLayout(
+			i18n.T("script.title"),
+			p.closePage,
+			nil,
+			itemHeading(item),
+			pane.Paragraphs(script, widget.StyleBody.Scaled(1.25)),
+		)
 	})
 }
 
@@ -124,7 +147,10 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 			onSaved()
 		}
 	}
-	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { draft.Discard(); p.closePage() }),
+	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+		draft.Discard()
+		p.closePage()
+	}),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, save))
 	page := pane.FormLayout(i18n.T("script.title"), p.closePage, footer, itemHeading(item), field)
 	p.stack.Push(pane.Page{Object: page, InitialFocus: field.Focusable(), IsPanel: true})

@@ -46,9 +46,16 @@ func (s *floorControls) Model() any {
 	if s.noteText() == "" {
 		s.note = nil
 	}
-	return floorControlsModel{HasRequestToSpeakButton: s.hasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(),
-		IsLastSpeakingMinute: s.floorView.IsSpeaking && s.floorView.Speaker.InLastMinute(clock.Now()), QueuePosition: s.floorView.QueuePosition, Kind: s.floorView.RequestKind,
-		SpeakingNote: s.noteText(), SpeakingTurnText: s.speakingTurnText(), IsRequestUnsent: s.floorView.IsRequestUnsent}
+	return floorControlsModel{
+		HasRequestToSpeakButton: s.hasRequestToSpeakButton(),
+		CanQueueOtherSpeakers:   s.canQueueOtherSpeakers(),
+		IsLastSpeakingMinute:    s.floorView.IsSpeaking && s.floorView.Speaker.InLastMinute(clock.Now()),
+		QueuePosition:           s.floorView.QueuePosition,
+		Kind:                    s.floorView.RequestKind,
+		SpeakingNote:            s.noteText(),
+		SpeakingTurnText:        s.speakingTurnText(),
+		IsRequestUnsent:         s.floorView.IsRequestUnsent,
+	}
 }
 
 // announceSpeaker has a screen reader name each new speaker.
@@ -206,12 +213,16 @@ func (s *floorControls) openTopicForm() {
 	if s.floorView.IsRequestUnsent {
 		title = i18n.T("floor.topic_add")
 	}
-	s.Shell.ShowForm(shell.FormDialog{Title: title, SubmitLabel: i18n.T("floor.topic_send"),
-		Objects: []fyne.CanvasObject{topic.Field}, Submit: func() bool {
+	s.Shell.ShowForm(shell.FormDialog{
+		Title:       title,
+		SubmitLabel: i18n.T("floor.topic_send"),
+		Objects:     []fyne.CanvasObject{topic.Field},
+		Submit: func() bool {
 			isSent := topic.SubmitText(floor.MaxTopic, func(text string) error { return s.Speakers.SetTopic(s.meetingID, text) })
 			if isSent {
 				s.Shell.ShowSent(s.Agenda.Meeting(s.meetingID).Status, "floor.topic_sent")
 			}
 			return isSent
-		}})
+		},
+	})
 }

@@ -51,8 +51,11 @@ func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Sect
 		if w.Kind != floor.NewPoint {
 			kind = i18n.T("floor.kind." + string(w.Kind))
 		}
-		queue = append(queue, widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(i + 1)}, Title: w.Name,
-			Subtitle: display.JoinWithDots(w.FullPosition(), kind, w.Topic)})
+		queue = append(queue, widget.CardData{
+			Badge:    widget.Badge{Text: i18n.FormatNumber(i + 1)},
+			Title:    w.Name,
+			Subtitle: display.JoinWithDots(w.FullPosition(), kind, w.Topic),
+		})
 	}
 	return display.Section{Model: []any{debate, f.Speaker.PersonRow, queue, f.QueueLength}, Draw: func() []fyne.CanvasObject {
 		var speaking, waiting, spoken []fyne.CanvasObject
@@ -66,7 +69,12 @@ func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Sect
 		if len(debate.Speakers) > 0 {
 			spoken = withHeading(i18n.T("floor.has_spoken"), widget.NewText(strings.Join(debate.Speakers, ", "), widget.StyleBody))
 		}
-		return slices.Concat(speaking, withHeading(i18n.T("floor.waiting", f.QueueLength), waiting...), spoken, questionCards(debate.Questions))
+		return slices.Concat(
+			speaking,
+			withHeading(i18n.T("floor.waiting", f.QueueLength), waiting...),
+			spoken,
+			questionCards(debate.Questions),
+		)
 	}}
 }
 
@@ -133,7 +141,10 @@ func (a *Area) participantCards(people []speakers.Participant) (out []fyne.Canva
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("floor.has_spoken"), widget.ChipNeutral))
 		}
 		if !p.Present && mostArePresent {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(cmp.Or(absenceLabelKeys[p.RollCall], "attendance.left")), widget.ChipNeutral))
+			data.Chips = append(data.Chips, widget.NewChip(
+				i18n.T(cmp.Or(absenceLabelKeys[p.RollCall], "attendance.left")),
+				widget.ChipNeutral,
+			))
 		} else if p.Present && !mostArePresent {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("attendance.present"), widget.ChipPositive))
 		}

@@ -17,13 +17,21 @@ func fakeInDiscussion() *screentest.Fake {
 	people := screentest.SamplePeople()
 	f.FloorView.QueueLength = 2
 	f.FloorView.Speaker = speakers.Speaker{PersonRow: people[1], SpeechClock: screentest.SpeechWith(200 * time.Second)}
-	f.FloorView.Queue = []speakers.WaitingSpeaker{{PersonRow: people[2], Kind: floor.PointOfOrder}, {PersonRow: people[3], Kind: floor.NewPoint, Topic: "Vốn đầu tư công"}}
-	f.ParticipantRows = []speakers.Participant{{PersonRow: people[0], Roles: []meeting.Role{meeting.Chair}, Present: true}, {PersonRow: people[1]}}
+	f.FloorView.Queue = []speakers.WaitingSpeaker{
+		{PersonRow: people[2], Kind: floor.PointOfOrder},
+		{PersonRow: people[3], Kind: floor.NewPoint, Topic: "Vốn đầu tư công"},
+	}
+	f.ParticipantRows = []speakers.Participant{
+		{PersonRow: people[0], Roles: []meeting.Role{meeting.Chair}, Present: true},
+		{PersonRow: people[1]},
+	}
 	f.ParticipantRows[0].IsMember = true
 	f.ParticipantRows[0].HasSpoken = true
 	f.InvitedUnitRows = []speakers.InvitedUnit{{Name: "Thuế thành phố", Attendees: []string{people[1].Name}}}
-	f.DebateView = speakers.Debate{Speakers: []string{people[0].Name},
-		Questions: []speakers.QuestionRow{{Asker: people[2], Addressee: people[1], Text: "Vì sao chậm?", State: floor.Answered}}}
+	f.DebateView = speakers.Debate{
+		Speakers:  []string{people[0].Name},
+		Questions: []speakers.QuestionRow{{Asker: people[2], Addressee: people[1], Text: "Vì sao chậm?", State: floor.Answered}},
+	}
 	return f
 }
 
@@ -35,8 +43,14 @@ func TestMemberSeesSpeakersParticipantsAndTimeLeft(t *testing.T) {
 	s.Pop()
 	s.OpenAgenda("m")
 	s.AssertScreenshot("overview-vi")
-	for _, want := range []string{i18n.T("overview.left", 12, 30), i18n.T("floor.left", "3:20"), f.FloorView.Queue[0].Name, "Vốn đầu tư công",
-		f.DebateView.Speakers[0], "Vì sao chậm?"} {
+	for _, want := range []string{
+		i18n.T("overview.left", 12, 30),
+		i18n.T("floor.left", "3:20"),
+		f.FloorView.Queue[0].Name,
+		"Vốn đầu tư công",
+		f.DebateView.Speakers[0],
+		"Vì sao chậm?",
+	} {
 		if !s.ShowsText(want) {
 			t.Errorf("%q is not shown", want)
 		}
@@ -76,7 +90,11 @@ func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
 	f.FloorView.HasPointOfOrder = true
 	openOptions()
 	s.Tap(i18n.T("floor.withdraw_order"))
-	for _, want := range []any{"topic Vốn đầu tư công", meeting.RequestFloor{Item: "i2", Type: floor.PointOfOrder}, "drop speak point_of_order"} {
+	for _, want := range []any{
+		"topic Vốn đầu tư công",
+		meeting.RequestFloor{Item: "i2", Type: floor.PointOfOrder},
+		"drop speak point_of_order",
+	} {
 		if !s.HasRecordedCommand(want) {
 			t.Errorf("commands %q lack %v", f.RecordedCommands, want)
 		}

@@ -58,10 +58,19 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("question.whom"), widget.StyleHeading))
 	}
 	for _, p := range v.data.People {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition(), ShowChevron: true},
+		objects = append(objects, widget.NewCard(widget.CardData{
+			Badge:       widget.Badge{Icon: icons.User},
+			Title:       p.Name,
+			Subtitle:    p.FullPosition(),
+			ShowChevron: true,
+		},
 			func() { v.openQuestionForm(p) }))
 	}
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
+	return widget.NewTopMiddleBottomLayout(
+		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		pane.FillScrollWithColumn(v.scroll, 680, objects...),
+		nil,
+	)
 }
 
 func (v *questionsPage) questionPanel(q speakers.QuestionRow) fyne.CanvasObject {
@@ -142,7 +151,9 @@ func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 			askerError.Show()
 			return false
 		}
-		if !question.SubmitText(floor.MaxQuestionText, func(text string) error { return v.Speakers.AskQuestion(v.meetingID, asker, to.ID, text) }) {
+		if !question.SubmitText(floor.MaxQuestionText, func(text string) error {
+			return v.Speakers.AskQuestion(v.meetingID, asker, to.ID, text)
+		}) {
 			return false
 		}
 		question.Draft.Discard()
@@ -150,6 +161,10 @@ func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 		v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "question.thanks")
 		return true
 	}
-	v.Shell.ShowForm(shell.FormDialog{Title: i18n.T("question.to", to.Name), SubmitLabel: i18n.T("common.send"), Submit: submit,
-		Objects: append(objects, question.Field)})
+	v.Shell.ShowForm(shell.FormDialog{
+		Title:       i18n.T("question.to", to.Name),
+		SubmitLabel: i18n.T("common.send"),
+		Submit:      submit,
+		Objects:     append(objects, question.Field),
+	})
 }

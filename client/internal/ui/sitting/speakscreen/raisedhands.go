@@ -44,11 +44,21 @@ func (v *raisedHandsPage) Model() any {
 func (v *raisedHandsPage) Title() string { return i18n.T("floor.enter") }
 
 func (v *raisedHandsPage) Draw() fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.data.WaitingCount), widget.StyleHeading), widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
-	for _, p := range v.data.People {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: p.FullPosition()}, func() { v.addToSpeakerQueue(p) }))
+	objects := []fyne.CanvasObject{
+		widget.NewText(i18n.T("floor.waiting", v.data.WaitingCount), widget.StyleHeading),
+		widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary),
 	}
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}), pane.FillScrollWithColumn(v.scroll, 680, objects...), nil)
+	for _, p := range v.data.People {
+		objects = append(objects, widget.NewCard(
+			widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: p.FullPosition()},
+			func() { v.addToSpeakerQueue(p) },
+		))
+	}
+	return widget.NewTopMiddleBottomLayout(
+		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		pane.FillScrollWithColumn(v.scroll, 680, objects...),
+		nil,
+	)
 }
 
 func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {

@@ -24,7 +24,16 @@ func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*A
 
 var (
 	viewThatAllowsSpeakRequest = speakers.SpeakerQueueView{Item: "i2", CanRequestToSpeak: true, CanRaisePointOfOrder: true}
-	viewOfQueuedSpeaker        = speakers.SpeakerQueueView{Item: "i2", MeetingTitle: "Phiên họp thường kỳ tháng 11", ItemNumber: "2", QueuePosition: 3, QueueLength: 5, RequestKind: floor.NewPoint, CanWithdrawRequest: true, CanRaisePointOfOrder: true}
+	viewOfQueuedSpeaker        = speakers.SpeakerQueueView{
+		Item:                 "i2",
+		MeetingTitle:         "Phiên họp thường kỳ tháng 11",
+		ItemNumber:           "2",
+		QueuePosition:        3,
+		QueueLength:          5,
+		RequestKind:          floor.NewPoint,
+		CanWithdrawRequest:   true,
+		CanRaisePointOfOrder: true,
+	}
 )
 
 // viewOfCurrentSpeaker returns the view of a user who is speaking and has the given time left.
@@ -44,20 +53,71 @@ func fakeDelegate(v speakers.SpeakerQueueView) *screentest.Fake {
 
 func TestFloorScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	toMeeting := func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }
+	toMeeting := func(s *screentest.Harness) {
+		s.Pop()
+		s.OpenAgenda("m")
+	}
 	toReader := func(s *screentest.Harness) { s.OpenReader("m") }
 	for _, p := range []screentest.Case{
-		{"speak-agenda-vi", func() *screentest.Fake { return fakeDelegate(viewThatAllowsSpeakRequest) }, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
-		{"speak-agenda-waits-vi-phone", func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
-		{"speak-reader-vi", func() *screentest.Fake { return fakeDelegate(viewThatAllowsSpeakRequest) }, screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
-		{"speak-reader-vi-phone", func() *screentest.Fake { return fakeDelegate(viewThatAllowsSpeakRequest) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
-		{"speak-reader-waits-en", func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) }, screentest.EnglishOptions(theme.Dark), screentest.TabletSize, toReader},
-		{"speak-reader-floor-vi", func() *screentest.Fake { return fakeDelegate(viewOfCurrentSpeaker(4 * time.Minute)) }, screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
-		{"speak-reader-last-vi-phone", func() *screentest.Fake { return fakeDelegate(viewOfCurrentSpeaker(40 * time.Second)) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
-		{"speak-sheet-vi", func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) }, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
-			toMeeting(s)
-			s.Tap(i18n.T("floor.turn_short", 3))
-		}},
+		{
+			"speak-agenda-vi",
+			func() *screentest.Fake { return fakeDelegate(viewThatAllowsSpeakRequest) },
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			toMeeting,
+		},
+		{
+			"speak-agenda-waits-vi-phone",
+			func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) },
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			toMeeting,
+		},
+		{
+			"speak-reader-vi",
+			func() *screentest.Fake { return fakeDelegate(viewThatAllowsSpeakRequest) },
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			toReader,
+		},
+		{
+			"speak-reader-vi-phone",
+			func() *screentest.Fake { return fakeDelegate(viewThatAllowsSpeakRequest) },
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			toReader,
+		},
+		{
+			"speak-reader-waits-en",
+			func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) },
+			screentest.EnglishOptions(theme.Dark),
+			screentest.TabletSize,
+			toReader,
+		},
+		{
+			"speak-reader-floor-vi",
+			func() *screentest.Fake { return fakeDelegate(viewOfCurrentSpeaker(4 * time.Minute)) },
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			toReader,
+		},
+		{
+			"speak-reader-last-vi-phone",
+			func() *screentest.Fake { return fakeDelegate(viewOfCurrentSpeaker(40 * time.Second)) },
+			screentest.VietnameseOptions(1),
+			screentest.PhoneSize,
+			toReader,
+		},
+		{
+			"speak-sheet-vi",
+			func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) },
+			screentest.VietnameseOptions(1),
+			screentest.TabletSize,
+			func(s *screentest.Harness) {
+				toMeeting(s)
+				s.Tap(i18n.T("floor.turn_short", 3))
+			},
+		},
 	} {
 		t.Run(p.Name, func(t *testing.T) {
 			s := screentest.New(t, p.Fake(), p.Options, p.Size)
@@ -104,8 +164,13 @@ func TestRequestToSpeakWithOneTap(t *testing.T) {
 
 func fakeWithQuestion() *screentest.Fake {
 	f := fakeDelegate(viewThatAllowsSpeakRequest)
-	f.QuestionsView = speakers.QuestionsView{Item: "i2", Enabled: true, CanAsk: true, Rows: []speakers.QuestionRow{{ID: "q1", AskedByUser: true, CanWithdraw: true,
-		Addressee: screentest.SamplePeople()[0], Text: "Đề nghị cho biết khi nào hoàn thành việc giải ngân vốn đầu tư công?"}}}
+	f.QuestionsView = speakers.QuestionsView{Item: "i2", Enabled: true, CanAsk: true, Rows: []speakers.QuestionRow{{
+		ID:          "q1",
+		AskedByUser: true,
+		CanWithdraw: true,
+		Addressee:   screentest.SamplePeople()[0],
+		Text:        "Đề nghị cho biết khi nào hoàn thành việc giải ngân vốn đầu tư công?",
+	}}}
 	return f
 }
 
@@ -116,7 +181,10 @@ func TestQuestionScreenshots(t *testing.T) {
 		(&questionsPage{Area: areaUnderTest(s), meetingID: "m"}).openQuestionForm(screentest.SamplePeople()[0])
 	}
 	for _, p := range []screentest.Case{
-		{"question-agenda-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }},
+		{"question-agenda-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
+			s.Pop()
+			s.OpenAgenda("m")
+		}},
 		{"question-whom-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.TabletSize, whom},
 		{"question-whom-en-phone", fakeWithQuestion, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, whom},
 		{"question-form-vi-phone", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.PhoneSize, form},

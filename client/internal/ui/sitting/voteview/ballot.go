@@ -90,8 +90,15 @@ type Ballot struct {
 
 // NewBallot creates the overlay for a canvas. It stays empty until Refresh finds a vote.
 func NewBallot(c fyne.Canvas, actions BallotActions, store pane.DraftStore) *Ballot {
-	b := &Ballot{actions: actions, draftStore: store, statesOfDismissedVotes: map[agenda.VoteRef]meeting.VoteState{}, reminderCountsOfSnoozedOpinions: map[agenda.VoteRef]int{},
-		drafts: ballotDrafts{}, lifecycle: pane.NewLifecycle(), voterList: newNameList(8)}
+	b := &Ballot{
+		actions:                         actions,
+		draftStore:                      store,
+		statesOfDismissedVotes:          map[agenda.VoteRef]meeting.VoteState{},
+		reminderCountsOfSnoozedOpinions: map[agenda.VoteRef]int{},
+		drafts:                          ballotDrafts{},
+		lifecycle:                       pane.NewLifecycle(),
+		voterList:                       newNameList(8),
+	}
 	b.overlay = newOverlay(c, b.back)
 	return b
 }

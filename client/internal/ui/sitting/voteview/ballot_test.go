@@ -22,11 +22,16 @@ func TestBallotCastOfflineIsShownAsWaiting(t *testing.T) {
 	if !showsText(canvas, i18n.T("vote.waiting")) {
 		t.Error("not told that it waits")
 	}
-	switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive), func(v *votes.BallotView) { v.UserRunsSitting = true }))(b)
+	switchToView(modifiedCopy(
+		ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive),
+		func(v *votes.BallotView) { v.UserRunsSitting = true },
+	))(b)
 	if showsText(canvas, "báo chủ tọa") {
 		t.Error("the chair is asked to tell the chair")
 	}
-	switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) { v.State = meeting.PollClosed }))(b)
+	switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) {
+		v.State = meeting.PollClosed
+	}))(b)
 	if !showsText(canvas, i18n.T("vote.late")) {
 		t.Error("not told that it came too late")
 	}
@@ -105,7 +110,10 @@ func TestNoticeOfUnsentBallotStays(t *testing.T) {
 }
 
 func TestResultLeavesWithItsItem(t *testing.T) {
-	for check, stays := range map[votes.BallotListCheck]bool{newlyOpenedBallot().BallotListCheck: false, votes.BallotMissingFromList: true} {
+	for check, stays := range map[votes.BallotListCheck]bool{
+		newlyOpenedBallot().BallotListCheck: false,
+		votes.BallotMissingFromList:         true,
+	} {
 		d := &fakeBallotActions{views: []votes.BallotView{announcedBallot(largeResultRow(3).Result, check)}}
 		d.views[0].Item.IsCurrent = true
 		b, _ := showBallot(t, d, lightTheme, tabletSize)

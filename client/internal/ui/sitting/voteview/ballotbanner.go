@@ -15,7 +15,10 @@ import (
 // buildMinimizedBanner builds the minimised banner for a pending vote or a result.
 func (b *Ballot) buildMinimizedBanner() fyne.CanvasObject {
 	v := b.view
-	open := func() { b.minimized = false; b.Refresh() }
+	open := func() {
+		b.minimized = false
+		b.Refresh()
+	}
 	text, action, icon, color := b.bannerContent()
 	text, label := b.bannerLabel(text)
 	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonTinted, open)}

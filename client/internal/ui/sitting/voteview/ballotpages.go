@@ -424,8 +424,13 @@ func (b *Ballot) statusPage() ballotsheet.Page {
 	return b.messagePage(icons.Clock, theme.SecondaryTextColor, i18n.T("vote.ended"), i18n.T("vote.ended_none"))
 }
 
-var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.PositiveColor: theme.PositiveBackground, theme.NegativeColor: theme.NegativeBackground, theme.AccentColor: theme.AccentBackground, theme.NoticeColor: theme.NoticeBackground,
-	theme.SecondaryTextColor: theme.GreyBackground}
+var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{
+	theme.PositiveColor:      theme.PositiveBackground,
+	theme.NegativeColor:      theme.NegativeBackground,
+	theme.AccentColor:        theme.AccentBackground,
+	theme.NoticeColor:        theme.NoticeBackground,
+	theme.SecondaryTextColor: theme.GreyBackground,
+}
 
 // messagePage shows a large icon, a title, a help text and the next actions.
 func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, help string) ballotsheet.Page {
@@ -443,8 +448,12 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 			objects = append(objects, widget.NewText(v.OwnBallot.Remark, widget.StyleBody.Centered()))
 		}
 	}
-	if v.State == meeting.AcceptingBallots && v.VoterCount > 0 && v.BallotState != votes.BallotWaitingForConnection { // while offline, the turnout is only this device's prediction
-		b.turnoutText = widget.NewText(i18n.T("vote.turnout", v.VotedCount, v.VoterCount), widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor))
+	if v.State == meeting.AcceptingBallots && v.VoterCount > 0 && v.BallotState != votes.BallotWaitingForConnection {
+		// while offline, the turnout is only this device's prediction
+		b.turnoutText = widget.NewText(
+			i18n.T("vote.turnout", v.VotedCount, v.VoterCount),
+			widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor),
+		)
 		objects = append(objects, b.turnoutText)
 	}
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
@@ -475,7 +484,12 @@ func (b *Ballot) resultPage() ballotsheet.Page {
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
 	switch v.BallotListCheck {
 	case votes.BallotFoundInList:
-		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.PositiveColor, 24), widget.NewText(i18n.T("vote.check.found"), widget.StyleSecondary.Colored(theme.PositiveColor))))
+		objects = append(objects, widget.Row(
+			10,
+			1,
+			widget.NewIcon(icons.ShieldCheck, theme.PositiveColor, 24),
+			widget.NewText(i18n.T("vote.check.found"), widget.StyleSecondary.Colored(theme.PositiveColor)),
+		))
 	case votes.BallotMissingFromList, votes.BallotListInvalid:
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("vote.check."+string(v.BallotListCheck)), "", nil))
 	case votes.BallotListUnchecked:

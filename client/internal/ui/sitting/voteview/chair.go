@@ -71,8 +71,17 @@ type ChairPanel struct {
 
 // NewChairPanel creates the panel for the meeting with the given ID. save may be nil.
 func NewChairPanel(actions ChairActions, commands device.Submitter, drafts pane.DraftStore, meetingID string, save FileSaver) *ChairPanel {
-	return &ChairPanel{actions: actions, commands: commands, draftStore: drafts, meetingID: meetingID, saveFile: save, lifecycle: pane.NewLifecycle(),
-		voterList: newNameList(8), eligibleList: newNameList(4), notVotedList: newNameList(4)}
+	return &ChairPanel{
+		actions:      actions,
+		commands:     commands,
+		draftStore:   drafts,
+		meetingID:    meetingID,
+		saveFile:     save,
+		lifecycle:    pane.NewLifecycle(),
+		voterList:    newNameList(8),
+		eligibleList: newNameList(4),
+		notVotedList: newNameList(4),
+	}
 }
 
 // Attach sets the stack on which the panel opens its pages.
@@ -112,10 +121,18 @@ func (c *ChairPanel) confirm(confirmation widget.Confirmation, onConfirm func())
 // button.
 func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
 	if c.lastErr != nil {
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showCommandResult(nil) }))
+		out = append(out, widget.NewBanner(
+			widget.BannerError,
+			i18n.ErrorMessage(c.lastErr),
+			i18n.T("common.close"),
+			func() { c.showCommandResult(nil) },
+		))
 	}
 	if c.successMessageTranslationKey != "" {
-		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T(c.successMessageTranslationKey), widget.ChipPositive).WithIcon(icons.Check)))
+		out = append(out, widget.NewWrappingRow(
+			8,
+			widget.NewChip(i18n.T(c.successMessageTranslationKey), widget.ChipPositive).WithIcon(icons.Check),
+		))
 	}
 	return out
 }
@@ -250,7 +267,11 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 	if vote.CorrectionCount > 0 {
 		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNeutral))
 	}
-	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(translatePhrase(vote.Threshold), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{
+		widget.NewWrappingRow(8, chips...),
+		widget.NewText(vote.Question, widget.StyleHeading),
+		widget.NewText(translatePhrase(vote.Threshold), widget.StyleSecondary),
+	}
 	objects = append(objects, matterSection(vote)...)
 	objects = append(objects, buildOpinionDeadlineText(vote.IsWrittenOpinion, vote.Deadline)...)
 	if vote.DeadlineUncertain {
@@ -267,7 +288,12 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 	default:
 		objects = slices.Concat(objects, state, people, buttons)
 	}
-	return pane.FormLayout(i18n.T("vote.title"), func() { c.stack.Back() }, pane.FooterWithNotices(c.nextStepButton(vote), c.statusBanners()...), objects...)
+	return pane.FormLayout(
+		i18n.T("vote.title"),
+		func() { c.stack.Back() },
+		pane.FooterWithNotices(c.nextStepButton(vote), c.statusBanners()...),
+		objects...,
+	)
 }
 
 // showsTables is false in the chair's console, where the page is a narrow side panel.
@@ -280,7 +306,12 @@ func (c *ChairPanel) buildDeskPage(vote votes.VoteRow, facts, people []fyne.Canv
 	if next := c.nextStepButton(vote); next != nil {
 		h.Actions = append(h.Actions, next)
 	}
-	body := pane.ScrollColumn(pane.WithSideColumn(widget.Column(theme.Gap, facts...), widget.Column(8, people...), minFactsWidth, peopleWidth))
+	body := pane.ScrollColumn(pane.WithSideColumn(
+		widget.Column(theme.Gap, facts...),
+		widget.Column(8, people...),
+		minFactsWidth,
+		peopleWidth,
+	))
 	return widget.NewTopMiddleBottomLayout(h.Build(nil), widget.WithNotices(body, pane.BannerStack(c.statusBanners())), nil)
 }
 
@@ -304,7 +335,9 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 		if vote.IsWrittenOpinion || vote.CannotPassReason.Empty() {
 			return nil
 		}
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), "", nil)}
+		return []fyne.CanvasObject{
+			widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), "", nil),
+		}
 	case meeting.AcceptingBallots:
 		return c.buildTurnout(vote)
 	case meeting.PollClosed:
@@ -332,20 +365,32 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 
 // buildTurnout shows how many have voted, but never their choices.
 func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
-	bar := chart.NewResultBar(44, chart.ResultBarSegment{Count: vote.VotedCount, Appearance: widget.AnswerPlain}, chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
+	bar := chart.NewResultBar(
+		44,
+		chart.ResultBarSegment{Count: vote.VotedCount, Appearance: widget.AnswerPlain},
+		chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true},
+	)
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), widget.StyleTitle), bar}
 	if vote.Mode == poll.Secret && vote.UserManagesVote { // others are not told
 		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", vote.BallotsReceived), widget.StyleSecondary))
 	}
 	if len(vote.DisconnectedVoterNames) > 0 {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(vote.DisconnectedVoterNames, ", ")), i18n.T("vote.chair.extend"), func() { c.extendVote(vote) }))
+		out = append(out, widget.NewBanner(
+			widget.BannerNotice,
+			i18n.T("vote.chair.held", strings.Join(vote.DisconnectedVoterNames, ", ")),
+			i18n.T("vote.chair.extend"),
+			func() { c.extendVote(vote) },
+		))
 	}
 	return out
 }
 
 func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	if len(vote.NotYetVoted) == 0 {
-		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipPositive).WithIcon(icons.Check)))
+		out = append(out, widget.NewWrappingRow(
+			8,
+			widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipPositive).WithIcon(icons.Check),
+		))
 		if len(vote.EnteredBallots) == 0 {
 			return out
 		}
@@ -361,13 +406,25 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 		if vote.CanVoteOnBehalf {
 			voteFor = func() { c.openVoteOnBehalf(vote, e) }
 		}
-		rows[i] = nameRow{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, connectionCell(e)}, OnPress: voteFor, Objects: func() []fyne.CanvasObject {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: e.Name, Subtitle: e.Position, Compact: true, ShowChevron: voteFor != nil}
-			if e.ConnectionKnown && !e.Connected {
-				data.Chips = []*widget.Chip{widget.NewChip(disconnectedLabel(e), widget.ChipOffline)}
-			}
-			return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
-		}}
+		rows[i] = nameRow{
+			ID:      string(e.ID),
+			Name:    e.Name,
+			Cells:   []table.Cell{{Text: e.Position}, connectionCell(e)},
+			OnPress: voteFor,
+			Objects: func() []fyne.CanvasObject {
+				data := widget.CardData{
+					Badge:       widget.Badge{Icon: icons.User},
+					Title:       e.Name,
+					Subtitle:    e.Position,
+					Compact:     true,
+					ShowChevron: voteFor != nil,
+				}
+				if e.ConnectionKnown && !e.Connected {
+					data.Chips = []*widget.Chip{widget.NewChip(disconnectedLabel(e), widget.ChipOffline)}
+				}
+				return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
+			},
+		}
 	}
 	rows = slices.Concat(rows, c.enteredBallotRows(vote))
 	if c.showsTables() {
@@ -421,7 +478,11 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 		return step("vote.chair.close", icons.Check, func() { c.confirmCloseVote(vote) })
 	case vote.CanAnnounce && vote.Result != nil:
 		return step("vote.chair.announce", icons.Tv, func() {
-			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.AnnounceVote{Item: vote.Item, Vote: vote.Vote, Recounts: vote.Recounts}))
+			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.AnnounceVote{
+				Item:     vote.Item,
+				Vote:     vote.Vote,
+				Recounts: vote.Recounts,
+			}))
 		})
 	}
 	return nil
@@ -481,11 +542,19 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.ButtonTinted, icons.Check, func() { c.confirmCloseVote(vote) })
 	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
 	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
-	add(vote.CanEnterTally && !isTallyNext(vote), "vote.figures.enter", widget.ButtonTinted, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
+	add(vote.CanEnterTally && !isTallyNext(vote), "vote.figures.enter", widget.ButtonTinted, icons.Pencil, func() {
+		c.OpenTallyForm(vote.VoteRef)
+	})
 	add(vote.CanCorrectTally, "vote.figures.correct", widget.ButtonTinted, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
 	add(vote.CanAppointTellers, "vote.chair.tellers", widget.ButtonTinted, icons.Users, func() { c.openTellersForm(vote) })
 	add(vote.CanRepeat, repeatLabelKey(vote), widget.ButtonTinted, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
-	add(vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret, "vote.chair.repeat_openly", widget.ButtonTinted, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
+	add(
+		vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret,
+		"vote.chair.repeat_openly",
+		widget.ButtonTinted,
+		icons.Users,
+		func() { c.repeatVote(vote.VoteRef, true) },
+	)
 	c.addDownloadButtons(vote, add)
 	add(vote.CanAnnul, "vote.chair.annul", widget.ButtonDestructive, icons.X, func() { c.openAnnulForm(vote) })
 	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })

@@ -59,7 +59,12 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	if len(disconnected) > 0 {
 		help += " " + i18n.T("vote.chair.close_disconnected", strings.Join(disconnected, ", "))
 	}
-	return widget.Confirmation{Title: i18n.T(key) + "?", HelpText: help, YesLabel: i18n.T(key), NoLabel: i18n.T("common.cancel")}
+	return widget.Confirmation{
+		Title:    i18n.T(key) + "?",
+		HelpText: help,
+		YesLabel: i18n.T(key),
+		NoLabel:  i18n.T("common.cancel"),
+	}
 }
 
 // StepConfirmation returns the confirmation to show before a vote's next step, such as how many have not voted.

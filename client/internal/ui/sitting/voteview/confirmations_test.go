@@ -24,7 +24,11 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		r.CanOpen = true
 	})
 	open := openVoteRow()
-	open.NotYetVoted = []votes.VoterRow{{Name: "An", ConnectionKnown: true}, {Name: "Bình", ConnectionKnown: true, Connected: true}, {Name: "Cúc"}}
+	open.NotYetVoted = []votes.VoterRow{
+		{Name: "An", ConnectionKnown: true},
+		{Name: "Bình", ConnectionKnown: true, Connected: true},
+		{Name: "Cúc"},
+	}
 	secret := sure
 	secret.Mode = poll.Secret
 	secret.Electors = append([]votes.VoterRow{{Name: "Dung", ConnectionKnown: true, Absent: true}}, open.NotYetVoted...)
@@ -34,9 +38,16 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		row  votes.VoteRow
 		help string
 	}{
-		"hopeless":       {posed, i18n.T("vote.chair.hopeless", translatePhrase(lacks))},
-		"some are late":  {open, i18n.T("vote.chair.close_help", 3) + " " + i18n.T("vote.chair.close_awaited", "Bình, Cúc") + " " + i18n.T("vote.chair.close_disconnected", "An")},
-		"one is loading": {loading, i18n.T("vote.chair.close_help", 1) + " " + i18n.T("vote.chair.close_disconnected", "An (đang tải chương trình)")},
+		"hopeless": {posed, i18n.T("vote.chair.hopeless", translatePhrase(lacks))},
+		"some are late": {
+			open,
+			i18n.T("vote.chair.close_help", 3) + " " + i18n.T("vote.chair.close_awaited", "Bình, Cúc") + " " +
+				i18n.T("vote.chair.close_disconnected", "An"),
+		},
+		"one is loading": {
+			loading,
+			i18n.T("vote.chair.close_help", 1) + " " + i18n.T("vote.chair.close_disconnected", "An (đang tải chương trình)"),
+		},
 		"no device":      {secret, i18n.T("vote.chair.secret_needs_device", "An")},
 		"to be told":     {talliedVoteRow(), ""},
 		"nothing to ask": {sure, ""},
@@ -83,7 +94,13 @@ func TestStatusHasTheResultThatWasAnnouncedLast(t *testing.T) {
 	if s := c.Status("resolution"); s.Text != waiting.Question || s.AnnouncedText != i18n.T("common.close") {
 		t.Errorf("before the resolution: %+v", s)
 	}
-	c, _ = showChairPanel(t, &fakeVotePanelActions{view: votesView(announced("resolution", 2, "common.done"), amendment)}, lightTheme, tabletSize, nil)
+	c, _ = showChairPanel(
+		t,
+		&fakeVotePanelActions{view: votesView(announced("resolution", 2, "common.done"), amendment)},
+		lightTheme,
+		tabletSize,
+		nil,
+	)
 	if s := c.Status(""); s.Text != i18n.T("common.done") || s.AnnouncedText != "" {
 		t.Errorf("after the resolution: %+v", s)
 	}

@@ -27,7 +27,13 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-func showChairPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.Options, size fyne.Size, save FileSaver) (*ChairPanel, fyne.Canvas) {
+func showChairPanel(
+	t *testing.T,
+	actions *fakeVotePanelActions,
+	opt theme.Options,
+	size fyne.Size,
+	save FileSaver,
+) (*ChairPanel, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
 	c := NewChairPanel(actions, actions, actions, "m", save)
@@ -50,7 +56,9 @@ func chairWindow(t testing.TB, c *ChairPanel, size fyne.Size) fyne.Window {
 func showSecretaryPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.Options, size fyne.Size) (*SecretaryPanel, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	d := NewSecretaryPanel(actions, NewChairPanel(actions, actions, actions, "", nil), func(string) admin.RulesView { return actions.Rules() })
+	d := NewSecretaryPanel(actions, NewChairPanel(actions, actions, actions, "", nil), func(string) admin.RulesView {
+		return actions.Rules()
+	})
 	t.Cleanup(d.Close)
 	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(12, d.Object()))))
 	d.Attach(stack)
@@ -84,7 +92,14 @@ func TestConsoleScreenshots(t *testing.T) {
 		{"chair-tallied", []votes.VoteRow{talliedVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, open},
 		{"chair-tallied-phone", []votes.VoteRow{talliedVoteRow()}, phoneSize, i18n.Vietnamese, lightTheme, open},
 		{"chair-public", []votes.VoteRow{announcedVoteRow()}, portraitSize, i18n.Vietnamese, lightTheme, open},
-		{"chair-cancel", []votes.VoteRow{openVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, func(c *ChairPanel) { c.openCancelForm(openVoteRow()) }},
+		{
+			"chair-cancel",
+			[]votes.VoteRow{openVoteRow()},
+			tabletSize,
+			i18n.Vietnamese,
+			lightTheme,
+			func(c *ChairPanel) { c.openCancelForm(openVoteRow()) },
+		},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(p.rows...)}, o, size, func(string, []byte, func(error)) {})
@@ -94,7 +109,14 @@ func TestConsoleScreenshots(t *testing.T) {
 			return canvas
 		})
 	}
-	election := votes.VoteForm{Question: "Bầu đại biểu dự Hội nghị", Template: meeting.TemplateElection, Mode: poll.Secret, Options: sampleNames[:3], Seats: 2, TimeLimitSeconds: 180}
+	election := votes.VoteForm{
+		Question:         "Bầu đại biểu dự Hội nghị",
+		Template:         meeting.TemplateElection,
+		Mode:             poll.Secret,
+		Options:          sampleNames[:3],
+		Seats:            2,
+		TimeLimitSeconds: 180,
+	}
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size

@@ -46,7 +46,12 @@ type SecretaryPanel struct {
 // NewSecretaryPanel creates the panel. It takes ownership of chair and sets its meeting ID. rules returns the
 // voting rules of a meeting's body.
 func NewSecretaryPanel(actions SecretaryActions, chair *ChairPanel, rules func(meetingID string) admin.RulesView) *SecretaryPanel {
-	d := &SecretaryPanel{actions: actions, chairPanel: chair, component: pane.NewComponent(), timeLeftChip: newTimeLeftChip()}
+	d := &SecretaryPanel{
+		actions:      actions,
+		chairPanel:   chair,
+		component:    pane.NewComponent(),
+		timeLeftChip: newTimeLeftChip(),
+	}
 	chair.isAtDesk = true
 	d.committeeRules = func() admin.RulesView { return rules(d.meetingID) }
 	return d
@@ -81,7 +86,10 @@ func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove, r.ClosesAt, d.lacksDraft(r))
 		followTimeLeft(d.timeLeftChip, liveDeadline(r))
 	}
-	return d.component.RebuildIfChanged(append(model, d.view.Total, item.ID, item.CanReadDocuments, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
+	return d.component.RebuildIfChanged(
+		append(model, d.view.Total, item.ID, item.CanReadDocuments, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)),
+		func() fyne.CanvasObject { return d.build(rows) },
+	)
 }
 
 // NextStep leads to the vote that is being taken on the running item, or is zero if there is none.
@@ -108,7 +116,12 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleCardTitle)}
 	for _, r := range rows {
-		card := widget.CardData{Title: r.Question, Subtitle: voteSummary(r), Chips: cardChips(r, d.timeLeftChip), ChipsBelow: true}
+		card := widget.CardData{
+			Title:      r.Question,
+			Subtitle:   voteSummary(r),
+			Chips:      cardChips(r, d.timeLeftChip),
+			ChipsBelow: true,
+		}
 		if r.State == meeting.Prepared { // the usual state here
 			card.Chips = card.Chips[1:]
 		}
@@ -118,10 +131,14 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 		}
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
-			buttons = append(buttons, widget.NewButton(i18n.T("common.edit"), widget.ButtonPlain, func() { d.editVote(r.VoteRef) }).WithIcon(icons.Pencil))
+			buttons = append(buttons,
+				widget.NewButton(i18n.T("common.edit"), widget.ButtonPlain, func() { d.editVote(r.VoteRef) }).WithIcon(icons.Pencil),
+			)
 		}
 		if r.CanRemove {
-			buttons = append(buttons, widget.NewButton(i18n.T("common.delete"), widget.ButtonPlain, func() { d.confirmRemove(r) }).WithIcon(icons.Trash2))
+			buttons = append(buttons,
+				widget.NewButton(i18n.T("common.delete"), widget.ButtonPlain, func() { d.confirmRemove(r) }).WithIcon(icons.Trash2),
+			)
 		}
 		if len(buttons) > 0 {
 			objects = append(objects, widget.NewWrappingRow(8, buttons...))
@@ -135,11 +152,18 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 		}).WithIcon(icons.Plus))
 	}
 	if len(rows) < d.view.Total {
-		links.Add(widget.NewButton(i18n.T("vote.chair.all", d.view.Total), widget.ButtonPlain, d.chairPanel.OpenAllVotes).WithIcon(icons.List))
+		links.Add(
+			widget.NewButton(i18n.T("vote.chair.all", d.view.Total), widget.ButtonPlain, d.chairPanel.OpenAllVotes).WithIcon(icons.List),
+		)
 	}
 	objects = append(objects, links)
 	if d.lastErr != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(d.lastErr), i18n.T("common.close"), func() { d.showCommandResult(nil) }))
+		objects = append(objects, widget.NewBanner(
+			widget.BannerError,
+			i18n.ErrorMessage(d.lastErr),
+			i18n.T("common.close"),
+			func() { d.showCommandResult(nil) },
+		))
 	}
 	return widget.Column(4, objects...)
 }
@@ -152,7 +176,13 @@ func (d *SecretaryPanel) lacksDraft(r votes.VoteRow) bool {
 func (d *SecretaryPanel) openVotePage(vote votes.VoteRow) { d.chairPanel.OpenVotePage(vote.VoteRef) }
 
 func (d *SecretaryPanel) confirmRemove(vote votes.VoteRow) {
-	d.chairPanel.confirm(widget.Confirmation{Title: i18n.T("vote.desk.remove_ask"), HelpText: vote.Question, YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+	d.chairPanel.confirm(widget.Confirmation{
+		Title:       i18n.T("vote.desk.remove_ask"),
+		HelpText:    vote.Question,
+		YesLabel:    i18n.T("common.delete"),
+		NoLabel:     i18n.T("common.cancel"),
+		Destructive: true,
+	},
 		func() {
 			d.showCommandResult(d.chairPanel.commands.Submit(vote.Meeting, meeting.RemoveVote{Item: vote.Item, Vote: vote.Vote}))
 		})

@@ -38,7 +38,10 @@ func (c *ChairPanel) saveDownload(file protocol.File, err error) {
 }
 
 // addDownloadButtons adds the buttons that download the documents of a result.
-func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled bool, key string, kind widget.ButtonKind, icon icons.Name, action func())) {
+func (c *ChairPanel) addDownloadButtons(
+	vote votes.VoteRow,
+	add func(enabled bool, key string, kind widget.ButtonKind, icon icons.Name, action func()),
+) {
 	saves := vote.Result != nil && c.saveFile != nil
 	protocolAs := func(format string) func() {
 		return func() {
@@ -50,9 +53,20 @@ func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled boo
 			c.actions.Download(protocol.GetOpinionReport.At(vote.Args()...).Query("format", format), c.saveDownload)
 		}
 	}
-	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.ButtonTinted, icons.Download, opinionsAs(protocol.OpinionReportSummary))
-	add(saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.ButtonTinted, icons.Download,
-		opinionsAs(protocol.OpinionReportForms))
+	add(
+		saves && vote.IsWrittenOpinion,
+		"vote.ahead.summary",
+		widget.ButtonTinted,
+		icons.Download,
+		opinionsAs(protocol.OpinionReportSummary),
+	)
+	add(
+		saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0,
+		"vote.ahead.forms",
+		widget.ButtonTinted,
+		icons.Download,
+		opinionsAs(protocol.OpinionReportForms),
+	)
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.ButtonTinted, icons.Download, protocolAs("pdf"))
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.ButtonTinted, icons.Download, protocolAs("docx"))
 	add(saves, "vote.chair.table", widget.ButtonTinted, icons.Download, protocolAs("csv"))
@@ -66,17 +80,29 @@ func buildBallotListByVoter(list *nameList, result votes.VoteResult, downloadFor
 	}
 	rows := make([]nameRow, len(result.NamedBallots))
 	for i, v := range result.NamedBallots {
-		rows[i] = nameRow{ID: string(v.ID), Name: v.Name, Cells: []table.Cell{{Text: i18n.Join("\n", choiceText(v), v.Remark)}},
-			Objects: func() []fyne.CanvasObject { return buildVoterBallotRow(v, downloadForm) }}
+		rows[i] = nameRow{
+			ID:      string(v.ID),
+			Name:    v.Name,
+			Cells:   []table.Cell{{Text: i18n.Join("\n", choiceText(v), v.Remark)}},
+			Objects: func() []fyne.CanvasObject { return buildVoterBallotRow(v, downloadForm) },
+		}
 		if downloadForm != nil {
 			rows[i].OnPress = func() { downloadForm(v) }
 		}
 	}
-	head := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
+	head := []fyne.CanvasObject{
+		widget.Divider(),
+		widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
+	}
 	if downloadForm != nil {
 		head = append(head, widget.NewText(i18n.T("vote.ahead.tap_form"), widget.StyleSecondary))
 	}
-	return append(head, list.TableOrList(rows, table.Column{Title: i18n.T("vote.column_choice"), Width: 170, Stretch: 2, Wraps: true}))
+	return append(head, list.TableOrList(rows, table.Column{
+		Title:   i18n.T("vote.column_choice"),
+		Width:   170,
+		Stretch: 2,
+		Wraps:   true,
+	}))
 }
 
 func choiceText(v votes.VoterWithChoice) string {
@@ -95,7 +121,12 @@ func buildVoterBallotRow(v votes.VoterWithChoice, downloadForm func(votes.VoterW
 		if v.Remark != "" {
 			below += "\n" + v.Remark
 		}
-		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Download}, Title: v.Name, Subtitle: below, Compact: true}, func() { downloadForm(v) })}
+		return []fyne.CanvasObject{widget.NewCard(widget.CardData{
+			Badge:    widget.Badge{Icon: icons.Download},
+			Title:    v.Name,
+			Subtitle: below,
+			Compact:  true,
+		}, func() { downloadForm(v) })}
 	}
 	lines := []fyne.CanvasObject{widget.Row(12, 0, widget.NewText(v.Name, widget.StyleBody), widget.NewText(choice, widget.StyleStrong))}
 	if v.Remark != "" {
@@ -121,7 +152,9 @@ func (b *Ballot) buildDownloadOwnOpinionButton() []fyne.CanvasObject {
 	if !v.IsWrittenOpinion || b.SaveFile == nil || v.BallotState != votes.BallotCounted || v.State == meeting.Cancelled {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.NewButton(i18n.T("vote.ahead.form"), widget.ButtonTinted, b.downloadOpinionForm).WithIcon(icons.Download)}
+	out := []fyne.CanvasObject{
+		widget.NewButton(i18n.T("vote.ahead.form"), widget.ButtonTinted, b.downloadOpinionForm).WithIcon(icons.Download),
+	}
 	if b.opinionFormSaved {
 		out = append(out, widget.NewChip(i18n.T("vote.chair.saved"), widget.ChipPositive).WithIcon(icons.Check))
 	}

@@ -37,13 +37,21 @@ func talliedOpinionRow() votes.VoteRow {
 	p.Options = poll.StandardAnswers(poll.AnswerSetOpinion, true)
 	all := map[poll.PersonID]poll.Ballot{}
 	for i, mark := range []int{0, 1, 2, 0, 0} {
-		all[poll.PersonID(fmt.Sprintf("p%02d", i))] = poll.Ballot{Marks: []int{mark}, Remark: []string{"", "Chưa rõ nguồn vốn.\nĐề nghị giải trình.", "Bổ sung quy định về họp trực tuyến"}[mark]}
+		all[poll.PersonID(fmt.Sprintf("p%02d", i))] = poll.Ballot{
+			Marks:  []int{mark},
+			Remark: []string{"", "Chưa rõ nguồn vốn.\nĐề nghị giải trình.", "Bổ sung quy định về họp trực tuyến"}[mark],
+		}
 	}
 	r.Result = tallyResult(p, sampleVoterRoll(19, 0), poll.Votes{Named: all})
 	r.Result.IsWrittenOpinion = true
 	for i, name := range sampleNames {
 		b := all[poll.PersonID(fmt.Sprintf("p%02d", i))]
-		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{ID: meeting.PersonID(fmt.Sprintf("p%02d", i)), Name: name, Choice: p.DescribeBallot(b), Remark: b.Remark})
+		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{
+			ID:     meeting.PersonID(fmt.Sprintf("p%02d", i)),
+			Name:   name,
+			Choice: p.DescribeBallot(b),
+			Remark: b.Remark,
+		})
 	}
 	return r
 }
@@ -157,7 +165,11 @@ func largeResultRow(n int) votes.VoteRow {
 	}
 	r.Result = tallyResult(p, roll, poll.Votes{Named: all})
 	for i := range n {
-		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{ID: roll.Voters[i], Name: fmt.Sprintf("%s %d", sampleNames[i%len(sampleNames)], i+1), Choice: p.DescribeBallot(all[roll.Voters[i]])})
+		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{
+			ID:     roll.Voters[i],
+			Name:   fmt.Sprintf("%s %d", sampleNames[i%len(sampleNames)], i+1),
+			Choice: p.DescribeBallot(all[roll.Voters[i]]),
+		})
 	}
 	return r
 }

@@ -28,11 +28,17 @@ func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
 		f(&actions.views[0])
 		b.Refresh()
 	}
-	change(func(v *votes.BallotView) { v.VotedCount++; v.ClosesAt = v.ClosesAt.Add(-time.Second) })
+	change(func(v *votes.BallotView) {
+		v.VotedCount++
+		v.ClosesAt = v.ClosesAt.Add(-time.Second)
+	})
 	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.ConnOffline} })
 	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.ConnLive, PendingCommands: 3} })
 	change(func(v *votes.BallotView) { v.ReminderCount++ })
-	change(func(v *votes.BallotView) { v.ClosesAt = v.ClosesAt.Add(2 * time.Minute); v.VoterCount++ })
+	change(func(v *votes.BallotView) {
+		v.ClosesAt = v.ClosesAt.Add(2 * time.Minute)
+		v.VoterCount++
+	})
 	actions.views = slices.Insert(actions.views, 0, other)
 	b.Refresh()
 	actions.views[0].State = meeting.PollClosed
@@ -55,7 +61,10 @@ func TestBallotInputIsKeptWhenMeetingEventsArrive(t *testing.T) {
 		fill func(b *Ballot)
 		want string
 	}{
-		"some of several": {electionBallot(), func(b *Ballot) { b.toggleChoice(0); b.toggleChoice(2) }, `cast v1 [0 2] ""`},
+		"some of several": {electionBallot(), func(b *Ballot) {
+			b.toggleChoice(0)
+			b.toggleChoice(2)
+		}, `cast v1 [0 2] ""`},
 		"grades": {confidenceBallot(), func(b *Ballot) {
 			for i := range 3 {
 				b.selection[i] = 2 - i

@@ -42,7 +42,10 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		v.Mode = poll.Secret
 		v.AllowsRemarks = true
 	})
-	over := voteRow(func(r *votes.VoteRow) { *r = announcedVoteRow(); r.Question = longWord })
+	over := voteRow(func(r *votes.VoteRow) {
+		*r = announcedVoteRow()
+		r.Question = longWord
+	})
 	for i := range over.Result.NamedBallots {
 		over.Result.NamedBallots[i].Name = longName
 		over.Result.NamedBallots[i].Remark = longWord
@@ -60,7 +63,10 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		"line":      ballot(asked, (*Ballot).minimize),
 		"election":  ballot(elect, func(b *Ballot) { b.toggleChoice(1) }),
 		"grades":    ballot(grade, func(*Ballot) {}),
-		"result":    ballot(newlyOpenedBallot(), switchToView(modifiedCopy(announcedBallot(approvalResult(12, 3, 2), votes.BallotMissingFromList), func(v *votes.BallotView) { v.Question = longWord }))),
+		"result": ballot(newlyOpenedBallot(), switchToView(modifiedCopy(
+			announcedBallot(approvalResult(12, 3, 2), votes.BallotMissingFromList),
+			func(v *votes.BallotView) { v.Question = longWord },
+		))),
 		"of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(over)}, o, size, nil)
 			c.OpenVotePage(over.VoteRef)

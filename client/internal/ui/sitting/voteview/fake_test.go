@@ -25,7 +25,11 @@ type fakeBallotActions struct {
 
 func (a *fakeBallotActions) ActiveBallots() []votes.BallotView {
 	return slices.DeleteFunc(slices.Clone(a.views), func(v votes.BallotView) bool {
-		return !v.IsManual && !v.MayVote && v.Obstacle == "" && v.BallotState != votes.BallotWaitingForConnection && v.BallotState != votes.BallotSending
+		return !v.IsManual &&
+			!v.MayVote &&
+			v.Obstacle == "" &&
+			v.BallotState != votes.BallotWaitingForConnection &&
+			v.BallotState != votes.BallotSending
 	})
 }
 
@@ -90,9 +94,23 @@ func committeePoll(mode poll.Mode) poll.Poll {
 
 // newlyOpenedBallot returns a vote that has just been opened.
 func newlyOpenedBallot() votes.BallotView {
-	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.ConnLive}, Question: sampleQuestion,
-		SubjectPage: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamesShownLive, Choices: sampleStandardChoices(),
-		Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.AcceptingBallots, HasDeadline: true, ClosesAt: uitest.In(85 * time.Second), VotedCount: 3, VoterCount: 19, MayVote: true, AllowsChanges: true}
+	return votes.BallotView{
+		VoteRef:       agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"},
+		Status:        agenda.Status{ConnState: session.ConnLive},
+		Question:      sampleQuestion,
+		SubjectPage:   agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}},
+		Method:        poll.Approve,
+		Mode:          poll.NamesShownLive,
+		Choices:       sampleStandardChoices(),
+		Threshold:     committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
+		State:         meeting.AcceptingBallots,
+		HasDeadline:   true,
+		ClosesAt:      uitest.In(85 * time.Second),
+		VotedCount:    3,
+		VoterCount:    19,
+		MayVote:       true,
+		AllowsChanges: true,
+	}
 }
 
 func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {
@@ -117,11 +135,29 @@ func ballotViewAfterVoting(state votes.BallotState, mode poll.Mode) votes.Ballot
 // tallyResult runs a real tally and converts it to a view.
 func tallyResult(p poll.Poll, r poll.VoterRoll, voteData poll.Votes) *votes.VoteResult {
 	t := poll.Tally(p, r, voteData)
-	out := &votes.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.VerdictHeadline(p), Sentence: t.VerdictSentence(p), RuleCitation: t.Rule.SourcePhrase(),
-		MemberCount: t.Members, PresentCount: t.Present, VoterCount: t.Voters, BallotCount: t.Cast, NotVotedCount: t.NotVoted, AbsentCount: t.Absent, CanRepeatAsNonSecret: t.Reason == poll.TiedSecret}
+	out := &votes.VoteResult{
+		Verdict:              t.Verdict,
+		Reason:               t.Reason,
+		Headline:             t.VerdictHeadline(p),
+		Sentence:             t.VerdictSentence(p),
+		RuleCitation:         t.Rule.SourcePhrase(),
+		MemberCount:          t.Members,
+		PresentCount:         t.Present,
+		VoterCount:           t.Voters,
+		BallotCount:          t.Cast,
+		NotVotedCount:        t.NotVoted,
+		AbsentCount:          t.Absent,
+		CanRepeatAsNonSecret: t.Reason == poll.TiedSecret,
+	}
 	for i, o := range p.Options {
-		out.OptionResults = append(out.OptionResults, votes.OptionResult{Choice: votes.Choice{Label: o.LabelPhrase(), Side: o.Side}, VoteCount: t.Options[i].Count,
-			CountByGrade: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, ConsequenceTranslationKey: t.Options[i].Mark})
+		out.OptionResults = append(out.OptionResults, votes.OptionResult{
+			Choice:                    votes.Choice{Label: o.LabelPhrase(), Side: o.Side},
+			VoteCount:                 t.Options[i].Count,
+			CountByGrade:              t.Options[i].Grades,
+			Won:                       t.Options[i].Won,
+			Tied:                      t.Options[i].Tied,
+			ConsequenceTranslationKey: t.Options[i].Mark,
+		})
 	}
 	for _, g := range p.Grades {
 		out.Grades = append(out.Grades, votes.Choice{Label: g.LabelPhrase()})
@@ -178,7 +214,10 @@ func electionBallot() votes.BallotView {
 		v.MaxSelectedOptions = 3
 		v.Choices = choicesOf(candidateOptions())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
-		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}, Plurality: true}}.DescribeRequiredVotes(poll.VoterRoll{})
+		v.Threshold = poll.Poll{
+			Method: poll.ChooseMany,
+			Rule:   poll.Rule{Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}, Plurality: true},
+		}.DescribeRequiredVotes(poll.VoterRoll{})
 	})
 }
 
@@ -207,8 +246,19 @@ func gradedResult() *votes.VoteResult {
 }
 
 func electionResult() *votes.VoteResult {
-	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: candidateOptions(), MaxChoices: 3,
-		Rule: poll.Rule{Set: poll.RuleSetCustom, Base: poll.OfMembers, Need: poll.RequiredFraction{Num: 1, Den: 2, More: true}, Plurality: true, Seats: 3}}
+	p := poll.Poll{
+		Method:     poll.ChooseMany,
+		Mode:       poll.Secret,
+		Options:    candidateOptions(),
+		MaxChoices: 3,
+		Rule: poll.Rule{
+			Set:       poll.RuleSetCustom,
+			Base:      poll.OfMembers,
+			Need:      poll.RequiredFraction{Num: 1, Den: 2, More: true},
+			Plurality: true,
+			Seats:     3,
+		},
+	}
 	var all []poll.Ballot
 	for i := range 17 {
 		marks := []int{0, 1, 2}

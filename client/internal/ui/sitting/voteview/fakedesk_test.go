@@ -95,14 +95,35 @@ func (a *fakeVotePanelActions) EligibleVoters(string, meeting.ItemID) votes.Elig
 
 func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
 	for i, n := range append(slices.Clone(sampleNames), "Hoàng Thị Lan Chi", "Vũ Đức Thành", "Bùi Thanh Hà") {
-		out = append(out, votes.VoterRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", ConnectionKnown: true, Connected: i >= offlineCount, Absent: i < offlineCount, Voted: i < votedCount})
+		out = append(out, votes.VoterRow{
+			ID:              meeting.PersonID(fmt.Sprint("p", i)),
+			Name:            n,
+			Position:        "Giám đốc Sở",
+			ConnectionKnown: true,
+			Connected:       i >= offlineCount,
+			Absent:          i < offlineCount,
+			Voted:           i < votedCount,
+		})
 	}
 	return out
 }
 
 func preparedVoteRow() votes.VoteRow {
-	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamesShownLive, State: meeting.Prepared,
-		Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), VoterCount: 8, CanRecordAttendance: true, CanShowQuestion: true, CanEdit: true, CanRemove: true, CanCancel: true}
+	return votes.VoteRow{
+		VoteRef:             agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"},
+		ItemNumber:          "2",
+		Question:            sampleQuestion,
+		Mode:                poll.NamesShownLive,
+		State:               meeting.Prepared,
+		Threshold:           committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
+		Electors:            testVoters(0, 2),
+		VoterCount:          8,
+		CanRecordAttendance: true,
+		CanShowQuestion:     true,
+		CanEdit:             true,
+		CanRemove:           true,
+		CanCancel:           true,
+	}
 }
 
 func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
@@ -154,7 +175,10 @@ func announcedVoteRow() votes.VoteRow {
 		r.CanRepeat = true
 		r.CanCancel = false
 		for i, n := range sampleNames {
-			r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{Name: n, Choice: []poll.Phrase{sampleStandardChoices()[i%3].Label}})
+			r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{
+				Name:   n,
+				Choice: []poll.Phrase{sampleStandardChoices()[i%3].Label},
+			})
 		}
 		r.Result.NamedBallots[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
 	})

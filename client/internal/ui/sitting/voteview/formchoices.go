@@ -167,14 +167,23 @@ func (v *voteForm) voterSection() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Column(4, cards...))
 	}
-	return append(out, widget.NewText(i18n.T("vote.desk.electors_count", people.CountAllowedBy(*c)), widget.StyleSecondary), v.standInVotingRightsLabel(people.StandIns))
+	return append(out,
+		widget.NewText(i18n.T("vote.desk.electors_count", people.CountAllowedBy(*c)), widget.StyleSecondary),
+		v.standInVotingRightsLabel(people.StandIns),
+	)
 }
 
 // voterCard returns the card of a possible voter. A tap adds or removes them.
 func (v *voteForm) voterCard(p votes.EligibleVoter) fyne.CanvasObject {
 	c := v.form.Settings
 	has := slices.Contains(c.NamedVoters, p.ID)
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: has}, Title: p.Name, Subtitle: p.Position, Compact: true, Selected: has}, func() {
+	return widget.NewCard(widget.CardData{
+		Badge:    widget.Badge{Icon: icons.User, ShowsCheckMark: has},
+		Title:    p.Name,
+		Subtitle: p.Position,
+		Compact:  true,
+		Selected: has,
+	}, func() {
 		if has {
 			c.NamedVoters = slices.DeleteFunc(slices.Clone(c.NamedVoters), func(id meeting.PersonID) bool { return id == p.ID })
 		} else {

@@ -14,8 +14,16 @@ import (
 )
 
 func committeeRules() admin.RulesView {
-	return admin.RulesView{CustomRules: []admin.RuleRow{admin.RuleRowOf(roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam",
-		Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.VoteBaseAllMembers, Need: roster.Fraction{Num: 1, Den: 2, More: true}, Quorum: roster.Fraction{Num: 2, Den: 3}})}}
+	return admin.RulesView{CustomRules: []admin.RuleRow{admin.RuleRowOf(roster.Rule{
+		ID:      "r-1",
+		Version: 1,
+		Name:    "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam",
+		Source:  "Quyết định số 12/2026/QĐ-UBND",
+		Date:    "2026-09-05",
+		Base:    roster.VoteBaseAllMembers,
+		Need:    roster.Fraction{Num: 1, Den: 2, More: true},
+		Quorum:  roster.Fraction{Num: 2, Den: 3},
+	})}}
 }
 
 func TestSelectVoteRule(t *testing.T) {
@@ -44,8 +52,14 @@ func TestInformalPollNeedsNoMajorityRule(t *testing.T) {
 func TestVoteKeepsRemovedRule(t *testing.T) {
 	frozen := poll.RuleFromRoster(committeeRules().CustomRules[0].Rule)
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
-	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Kind: meeting.Adoption,
-		Mode: poll.NamesShownLive, Rule: "r-1", SavedRule: frozen})
+	d.openForm("v1", votes.VoteForm{
+		Question:  "Thông qua?",
+		Template:  meeting.TemplateResolution,
+		Kind:      meeting.Adoption,
+		Mode:      poll.NamesShownLive,
+		Rule:      "r-1",
+		SavedRule: frozen,
+	})
 	tapButton(t, canvas, "vote.desk.more")
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)

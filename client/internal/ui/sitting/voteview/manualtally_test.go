@@ -36,8 +36,17 @@ func countsOrGrades(tally poll.ManualTally) any {
 func showOfHandsTally() votes.ManualTallyView {
 	roll := sampleVoterRoll(18, 1)
 	roll.Chairman = roll.Members[0]
-	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamesShownLive, Choices: sampleStandardChoices(), PresentCount: 17, MaxSelectedOptions: 1,
-		Poll: committeePoll(poll.NamesShownLive), Roll: roll}
+	return votes.ManualTallyView{
+		VoteRef:            preparedVoteRow().VoteRef,
+		Question:           sampleQuestion,
+		Method:             poll.Approve,
+		Mode:               poll.NamesShownLive,
+		Choices:            sampleStandardChoices(),
+		PresentCount:       17,
+		MaxSelectedOptions: 1,
+		Poll:               committeePoll(poll.NamesShownLive),
+		Roll:               roll,
+	}
 }
 
 // paperElectionTally returns the form for an election with paper ballots.
@@ -107,18 +116,63 @@ func TestManualTallyValidation(t *testing.T) {
 		{"beyond all numbers", showOfHandsTally(), []string{"99999999999999999999", "3", "2"}, i18n.T("vote.figures.range", 17)},
 		{"more than are there", showOfHandsTally(), []string{"12", "3", "3"}, i18n.T("vote.figures.more_than_there", 18, 17)},
 		{"paper", paperElectionTally(), []string{"15", "10", "9", "4", "0", "16"}, "figures v1 [15 10 9 4 0] of 16, chairman -1"},
-		{"more for one than ballots", paperElectionTally(), []string{"15", "10", "9", "4", "0", "14"}, i18n.T("vote.figures.more_than_cast", 14)},
-		{"more choices than ballots have", paperElectionTally(), []string{"15", "15", "15", "15", "0", "15"}, i18n.T("vote.figures.too_many_marks", 60, 45, 15)},
-		{"confidence", paperConfidenceTally(), []string{"16", "", "", "", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, "figures v1 [[10 5 1] [0 0 16] [9 4 2]] of 16, chairman -1"},
-		{"more grades than ballots", paperConfidenceTally(), []string{"16", "", "", "", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.too_many_marks", 17, 16, 16)},
-		{"a grade beyond the ballots", paperConfidenceTally(), []string{"16", "", "", "", "17", "0", "0", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
-		{"a grade is empty", paperConfidenceTally(), []string{"16", "", "", "", "10", "", "1", "0", "0", "16", "9", "4", "2"}, i18n.T("vote.figures.range", 16)},
+		{
+			"more for one than ballots",
+			paperElectionTally(),
+			[]string{"15", "10", "9", "4", "0", "14"},
+			i18n.T("vote.figures.more_than_cast", 14),
+		},
+		{
+			"more choices than ballots have",
+			paperElectionTally(),
+			[]string{"15", "15", "15", "15", "0", "15"},
+			i18n.T("vote.figures.too_many_marks", 60, 45, 15),
+		},
+		{
+			"confidence",
+			paperConfidenceTally(),
+			[]string{"16", "", "", "", "10", "5", "1", "0", "0", "16", "9", "4", "2"},
+			"figures v1 [[10 5 1] [0 0 16] [9 4 2]] of 16, chairman -1",
+		},
+		{
+			"more grades than ballots",
+			paperConfidenceTally(),
+			[]string{"16", "", "", "", "10", "5", "2", "0", "0", "16", "9", "4", "2"},
+			i18n.T("vote.figures.too_many_marks", 17, 16, 16),
+		},
+		{
+			"a grade beyond the ballots",
+			paperConfidenceTally(),
+			[]string{"16", "", "", "", "17", "0", "0", "0", "0", "16", "9", "4", "2"},
+			i18n.T("vote.figures.range", 16),
+		},
+		{
+			"a grade is empty",
+			paperConfidenceTally(),
+			[]string{"16", "", "", "", "10", "", "1", "0", "0", "16", "9", "4", "2"},
+			i18n.T("vote.figures.range", 16),
+		},
 		{"blank ballots", paperElectionTally(), []string{"14", "10", "9", "4", "0", "16", "", "2"}, "figures [14 10 9 4 0] of 16, 2 blank"},
-		{"marks on blank ballots", paperElectionTally(), []string{"15", "10", "9", "4", "0", "16", "", "2"}, i18n.T("vote.figures.more_than_cast", 14)},
+		{
+			"marks on blank ballots",
+			paperElectionTally(),
+			[]string{"15", "10", "9", "4", "0", "16", "", "2"},
+			i18n.T("vote.figures.more_than_cast", 14),
+		},
 		{"paper of one question", paperSecretTally(), []string{"10", "3", "2", "16"}, "figures v1 [10 3 2] of 16, chairman -1"},
 		{"invalid ballots", paperSecretTally(), []string{"10", "3", "1", "16", "2"}, "figures [10 3 1] of 16, 2 invalid"},
-		{"answers on invalid ballots", paperSecretTally(), []string{"10", "3", "2", "16", "2"}, i18n.T("vote.figures.too_many_marks", 15, 14, 14)},
-		{"fewer issued than cast", paperSecretTally(), []string{"10", "3", "1", "16", "2", "15"}, i18n.T("vote.figures.issued_range", 16, 17)},
+		{
+			"answers on invalid ballots",
+			paperSecretTally(),
+			[]string{"10", "3", "2", "16", "2"},
+			i18n.T("vote.figures.too_many_marks", 15, 14, 14),
+		},
+		{
+			"fewer issued than cast",
+			paperSecretTally(),
+			[]string{"10", "3", "1", "16", "2", "15"},
+			i18n.T("vote.figures.issued_range", 16, 17),
+		},
 		{"more invalid than cast", paperSecretTally(), []string{"0", "0", "0", "16", "17"}, i18n.T("vote.figures.range", 16)},
 		{"more answers than paper", paperSecretTally(), []string{"10", "3", "2", "14"}, i18n.T("vote.figures.too_many_marks", 15, 14, 14)},
 		{"more ballots than people", paperElectionTally(), []string{"1", "1", "1", "1", "0", "18"}, i18n.T("vote.figures.range", 17)},
@@ -195,7 +249,12 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 	findAll[*input.TextField](canvas)[3].SetText(" Đếm lại ")
 	tapButton(t, canvas, "vote.figures.correct")
 	wantCalls(t, o.calls,
-		meeting.CorrectManualTally{Item: "i2", Vote: "v1", Tally: poll.ManualTally{Counts: []int{11, 4, 2}, Cast: 17, Chairman: -1}, Reason: "Đếm lại"})
+		meeting.CorrectManualTally{
+			Item:   "i2",
+			Vote:   "v1",
+			Tally:  poll.ManualTally{Counts: []int{11, 4, 2}, Cast: 17, Chairman: -1},
+			Reason: "Đếm lại",
+		})
 }
 
 func TestRefusedTallyKeepsInput(t *testing.T) {
@@ -232,9 +291,33 @@ func TestManualTallyScreenshots(t *testing.T) {
 		{"figures-wrong", showOfHandsTally(), tabletSize, i18n.Vietnamese, lightTheme, []string{"12", "3", "5"}, "common.save"},
 		{"figures-equal-upright", showOfHandsTally(), portraitSize, i18n.Vietnamese, lightTheme, []string{"9", "7", "1"}, ""},
 		{"figures-paper-en-dark", paperElectionTally(), tabletSize, i18n.English, darkTheme, []string{"15", "10", "9", "4", "0", "16"}, ""},
-		{"figures-confidence", paperConfidenceTally(), tabletSize, i18n.Vietnamese, lightTheme, []string{"16", "0", "0", "17", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
-		{"figures-confidence-wrong-phone", paperConfidenceTally(), fyne.NewSize(360, 1500), i18n.Vietnamese, lightTheme, []string{"16", "0", "0", "17", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, "common.save"},
-		{"figures-confidence-200-en-dark", paperConfidenceTally(), tabletSize, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, nil, ""},
+		{
+			"figures-confidence",
+			paperConfidenceTally(),
+			tabletSize,
+			i18n.Vietnamese,
+			lightTheme,
+			[]string{"16", "0", "0", "17", "10", "5", "1", "0", "0", "16", "9", "4", "2"},
+			"",
+		},
+		{
+			"figures-confidence-wrong-phone",
+			paperConfidenceTally(),
+			fyne.NewSize(360, 1500),
+			i18n.Vietnamese,
+			lightTheme,
+			[]string{"16", "0", "0", "17", "10", "5", "2", "0", "0", "16", "9", "4", "2"},
+			"common.save",
+		},
+		{
+			"figures-confidence-200-en-dark",
+			paperConfidenceTally(),
+			tabletSize,
+			i18n.English,
+			theme.Options{Mode: theme.Dark, Scale: 2},
+			nil,
+			"",
+		},
 		{"figures-correct", again, tabletSize, i18n.Vietnamese, lightTheme, nil, "vote.figures.correct"},
 		{"figures-phone", showOfHandsTally(), phoneSize, i18n.Vietnamese, lightTheme, []string{"12", "3", "2"}, ""},
 		{"figures-phone-200-en", showOfHandsTally(), phoneSize, i18n.English, largeText, nil, ""},

@@ -22,7 +22,9 @@ import (
 
 // templatesForPeople replace the form's first template when the vote turns out to be about people.
 var templatesForPeople = map[meeting.VoteKind]votes.Template{
-	meeting.Election: meeting.TemplateElection, meeting.Confidence: meeting.TemplateVoteOfConfidence, meeting.Removal: meeting.TemplatePersonnel,
+	meeting.Election:   meeting.TemplateElection,
+	meeting.Confidence: meeting.TemplateVoteOfConfidence,
+	meeting.Removal:    meeting.TemplatePersonnel,
 }
 
 // kindSection selects what the vote decides.
@@ -206,7 +208,9 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 		headField.RebuildIfChanged(command.People, func() fyne.CanvasObject {
 			ids := append([]meeting.PersonID{""}, command.People...)
 			labels := append([]string{i18n.T("vote.chair.no_head_teller")}, names...)
-			return input.NewDropDown(i18n.T("vote.chair.head_teller"), input.MenuLabels(labels...), head+1, func(i int) { command.Head = ids[i] })
+			return input.NewDropDown(i18n.T("vote.chair.head_teller"), input.MenuLabels(labels...), head+1, func(i int) {
+				command.Head = ids[i]
+			})
 		})
 	}
 	update()
@@ -226,8 +230,13 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 // tellerCard returns a card that toggles the person's entry in isChosen.
 func tellerCard(p votes.EligibleVoter, isChosen map[meeting.PersonID]bool, onChanged func()) (card *widget.Card) {
 	data := func() widget.CardData {
-		return widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: isChosen[p.ID]},
-			Title: p.Name, Subtitle: p.Position, Compact: true, Selected: isChosen[p.ID]}
+		return widget.CardData{
+			Badge:    widget.Badge{Icon: icons.User, ShowsCheckMark: isChosen[p.ID]},
+			Title:    p.Name,
+			Subtitle: p.Position,
+			Compact:  true,
+			Selected: isChosen[p.ID],
+		}
 	}
 	return widget.NewCard(data(), func() {
 		isChosen[p.ID] = !isChosen[p.ID]
@@ -281,7 +290,10 @@ func (c *ChairPanel) askForReason(vote votes.VoteRow, title string, command func
 	}
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave
-	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { typed.Discard(); leave() }), widget.NewButton(title, widget.ButtonDestructive, submit))
+	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+		typed.Discard()
+		leave()
+	}), widget.NewButton(title, widget.ButtonDestructive, submit))
 	sheet := pane.FormLayout(title, leave, buttons, widget.NewText(vote.Question, widget.StyleCardTitle), field)
 	c.stack.Push(pane.Page{Object: sheet, InitialFocus: field.Focusable(), IsPanel: c.isAtDesk})
 }

@@ -15,8 +15,14 @@ func electionRoundRow() votes.VoteRow {
 	r := announcedVoteRow()
 	r.Result.NamedBallots = nil
 	r.Result.InvalidCount = 1
-	r.VoteInMatter = votes.VoteInMatter{Kind: meeting.Election, EarlierRounds: 1, Tellers: testEligibleVoters().People[:2], CanAnnul: true,
-		CanAppointTellers: true, Elected: poll.Phrase{Key: "vote.matter.elected_some", Args: []any{"Lê Văn Giáp", 1}}}
+	r.VoteInMatter = votes.VoteInMatter{
+		Kind:              meeting.Election,
+		EarlierRounds:     1,
+		Tellers:           testEligibleVoters().People[:2],
+		CanAnnul:          true,
+		CanAppointTellers: true,
+		Elected:           poll.Phrase{Key: "vote.matter.elected_some", Args: []any{"Lê Văn Giáp", 1}},
+	}
 	return r
 }
 

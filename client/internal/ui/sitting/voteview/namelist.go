@@ -60,7 +60,10 @@ func (l *nameList) Object(rows []nameRow) fyne.CanvasObject {
 		l.table = nil // the density has changed
 		l.searchField = input.NewSearchField("desk.find_name")
 		l.component = pane.NewComponent()
-		l.searchField.OnChanged = func(string) { l.firstShownRowIndex = 0; l.show() }
+		l.searchField.OnChanged = func(string) {
+			l.firstShownRowIndex = 0
+			l.show()
+		}
 	}
 	l.show()
 	return widget.Column(theme.Gap, l.searchField, l.component.Object())
@@ -74,7 +77,10 @@ func (l *nameList) TableOrList(rows []nameRow, columns ...table.Column) fyne.Can
 	if l.table == nil || l.searchField == nil {
 		l.table = table.New(table.Column{})
 		l.searchField = input.NewSearchField("desk.find_name")
-		l.searchField.OnChanged = func(string) { l.fillTable(); refreshPageOf(l.table) }
+		l.searchField.OnChanged = func(string) {
+			l.fillTable()
+			refreshPageOf(l.table)
+		}
 	}
 	l.rows = rows
 	l.table.SetColumns(append([]table.Column{{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true}}, columns...)...)
@@ -158,7 +164,9 @@ func (l *nameList) show() {
 		to := min(l.firstShownRowIndex+namesPerPage, len(found))
 		objects := []fyne.CanvasObject{widget.Column(l.gap, canvasObjectsOfRows(found[l.firstShownRowIndex:to])...)}
 		if len(found) > namesPerPage {
-			objects = append([]fyne.CanvasObject{l.buildPaginationButtons(to, len(found))}, append(objects, l.buildPaginationButtons(to, len(found)))...)
+			objects = append([]fyne.CanvasObject{l.buildPaginationButtons(to, len(found))},
+				append(objects, l.buildPaginationButtons(to, len(found)))...,
+			)
 		}
 		return widget.Column(theme.Gap, objects...)
 	})
@@ -167,11 +175,24 @@ func (l *nameList) show() {
 
 // buildPaginationButtons returns the page indicator and the previous and next buttons.
 func (l *nameList) buildPaginationButtons(endIndex, total int) fyne.CanvasObject {
-	turn := func(from int) func() { return func() { l.firstShownRowIndex = from; l.show() } }
+	turn := func(from int) func() {
+		return func() {
+			l.firstShownRowIndex = from
+			l.show()
+		}
+	}
 	before := widget.NewButton(i18n.T("list.before"), widget.ButtonTinted, turn(max(0, l.firstShownRowIndex-namesPerPage))).
 		WithIcon(icons.ChevronLeft).Repeating()
 	before.SetEnabled(l.firstShownRowIndex > 0)
 	next := widget.NewButton(i18n.T("list.next"), widget.ButtonTinted, turn(endIndex)).WithIcon(icons.ChevronRight).Repeating()
 	next.SetEnabled(endIndex < total)
-	return widget.NewWrappingRow(8, widget.NewText(i18n.T("list.part", i18n.FormatNumber(l.firstShownRowIndex+1), i18n.FormatNumber(endIndex), i18n.FormatNumber(total)), widget.StyleStrong), before, next)
+	return widget.NewWrappingRow(
+		8,
+		widget.NewText(
+			i18n.T("list.part", i18n.FormatNumber(l.firstShownRowIndex+1), i18n.FormatNumber(endIndex), i18n.FormatNumber(total)),
+			widget.StyleStrong,
+		),
+		before,
+		next,
+	)
 }

@@ -79,7 +79,10 @@ func buildOpinionRecipientList(list *nameList, vote votes.VoteRow) []fyne.Canvas
 			return []fyne.CanvasObject{widget.NewCard(widget.CardData{Title: e.Name, Subtitle: e.Position, Compact: true}, nil)}
 		}}
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleCardTitle), list.TableOrList(rows, positionColumn())}
+	return []fyne.CanvasObject{
+		widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleCardTitle),
+		list.TableOrList(rows, positionColumn()),
+	}
 }
 
 // buildOpinionDeadlineText shows the deadline of a written opinion. It returns nil for other votes or without a
@@ -88,7 +91,9 @@ func buildOpinionDeadlineText(isWrittenOpinion bool, deadline time.Time) []fyne.
 	if !isWrittenOpinion || deadline.IsZero() {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.ahead.until", formatDeadline(deadline)), widget.StyleStrong.Colored(theme.AccentColor))}
+	return []fyne.CanvasObject{
+		widget.NewText(i18n.T("vote.ahead.until", formatDeadline(deadline)), widget.StyleStrong.Colored(theme.AccentColor)),
+	}
 }
 
 // Open shows a vote at the user's request: a written opinion to give or change, or a result.
@@ -136,7 +141,11 @@ func (b *Ballot) snooze() {
 // another opinion.
 func (b *Ballot) isRequiredRemarkMissing() bool {
 	v := b.view
-	if !v.IsWrittenOpinion || b.remarkField == nil || len(b.selection) != 1 || b.selection[0] >= len(v.Choices) || !v.Choices[b.selection[0]].RequiresRemark {
+	if !v.IsWrittenOpinion ||
+		b.remarkField == nil ||
+		len(b.selection) != 1 ||
+		b.selection[0] >= len(v.Choices) ||
+		!v.Choices[b.selection[0]].RequiresRemark {
 		return false
 	}
 	return strings.TrimSpace(b.remarkField.Text()) == ""
@@ -179,5 +188,7 @@ func (b *Ballot) shouldShowOtherVote() bool {
 	if mayWait := b.minimized && (opensAsBanner(b.view) || !b.view.MayVote); !over && !mayWait && !isReceipt {
 		return false
 	}
-	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v votes.BallotView) bool { return v.MayVote && !opensAsBanner(v) && v.VoteRef != b.view.VoteRef })
+	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v votes.BallotView) bool {
+		return v.MayVote && !opensAsBanner(v) && v.VoteRef != b.view.VoteRef
+	})
 }

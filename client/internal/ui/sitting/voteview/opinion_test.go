@@ -255,8 +255,14 @@ func TestOpinionScreenshots(t *testing.T) {
 	}{
 		{"opinion-line", tabletSize, i18n.Vietnamese, lightTheme, nil},
 		{"opinion-phone", phoneSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef) }},
-		{"opinion-reason", tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.selectAndAskToConfirm([]int{1}) }},
-		{"opinion-other-en-dark", tabletSize, i18n.English, darkTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.selectAndAskToConfirm([]int{2}) }},
+		{"opinion-reason", tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) {
+			b.Open(opinionBallot().VoteRef)
+			b.selectAndAskToConfirm([]int{1})
+		}},
+		{"opinion-other-en-dark", tabletSize, i18n.English, darkTheme, func(b *Ballot) {
+			b.Open(opinionBallot().VoteRef)
+			b.selectAndAskToConfirm([]int{2})
+		}},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}, o, size)
@@ -275,7 +281,11 @@ func TestOpinionScreenshots(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView()}
 		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.VietnamTimeZone)
 		d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
-		d.openForm("", votes.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateWrittenOpinions, Mode: poll.NamesShownAfterResult})
+		d.openForm("", votes.VoteForm{
+			Question: opinionBallot().Question,
+			Template: meeting.TemplateWrittenOpinions,
+			Mode:     poll.NamesShownAfterResult,
+		})
 		canvas.Unfocus()
 		uitest.AssertSnapshot(t, "opinion-form", canvas, nil)
 	})

@@ -11,7 +11,11 @@ import (
 
 // After a press, the button for the vote's next step is disabled and shows a waiting state until the server responds.
 func TestNextStepButtonIsDisabledUntilServerResponds(t *testing.T) {
-	for name, r := range map[string]votes.VoteRow{"open": voteRow(func(r *votes.VoteRow) { r.CanOpen = true }), "close": openVoteRow(), "announce": talliedVoteRow()} {
+	for name, r := range map[string]votes.VoteRow{
+		"open":     voteRow(func(r *votes.VoteRow) { r.CanOpen = true }),
+		"close":    openVoteRow(),
+		"announce": talliedVoteRow(),
+	} {
 		synctest.Test(t, func(t *testing.T) {
 			r.HasPendingCommand = true
 			o := &fakeVotePanelActions{view: votesView(r)}

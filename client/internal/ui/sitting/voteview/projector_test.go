@@ -39,7 +39,11 @@ func TestProjectorShowsAllContent(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	var elected, many []votes.OptionResult
 	for i := range 15 {
-		elected = append(elected, votes.OptionResult{Choice: votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Người%02d", i))}, VoteCount: 19 - i, Won: true})
+		elected = append(elected, votes.OptionResult{
+			Choice:    votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Người%02d", i))},
+			VoteCount: 19 - i,
+			Won:       true,
+		})
 	}
 	for i := range 40 {
 		many = append(many, votes.OptionResult{Choice: votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Dòng%02d", i))}, VoteCount: i})
@@ -63,10 +67,35 @@ func TestProjectorShowsAllContent(t *testing.T) {
 		want  string
 		n     int
 	}{
-		"15 elected":         {votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
-		"40 options":         {votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
-		"30 choices":         {votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.QuestionDisplayed, Choices: choices}, 3, "Chọn%02d", 30},
-		"a very long motion": {votes.VoteOnProjector{Question: strings.Join(long, " "), Mode: poll.NamesShownLive, State: meeting.QuestionDisplayed, Choices: sampleStandardChoices()}, 6, "chữ%03d", 300},
+		"15 elected": {
+			votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)},
+			2,
+			"Người%02d",
+			15,
+		},
+		"40 options": {
+			votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(many)},
+			5,
+			"Dòng%02d",
+			40,
+		},
+		"30 choices": {
+			votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.QuestionDisplayed, Choices: choices},
+			3,
+			"Chọn%02d",
+			30,
+		},
+		"a very long motion": {
+			votes.VoteOnProjector{
+				Question: strings.Join(long, " "),
+				Mode:     poll.NamesShownLive,
+				State:    meeting.QuestionDisplayed,
+				Choices:  sampleStandardChoices(),
+			},
+			6,
+			"chữ%03d",
+			300,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			seen := wordsOnProjector(t, c.view, c.turns)

@@ -105,7 +105,10 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 	var lines []fyne.CanvasObject
 	for _, o := range result.OptionResults {
 		bar := widget.NewProgressBar()
-		bar.Set(float32(o.VoteCount)/float32(max(result.BallotCount, 1)), map[bool]fyne.ThemeColorName{true: theme.PositiveColor, false: theme.AbstainColor}[o.Won])
+		bar.Set(
+			float32(o.VoteCount)/float32(max(result.BallotCount, 1)),
+			map[bool]fyne.ThemeColorName{true: theme.PositiveColor, false: theme.AbstainColor}[o.Won],
+		)
 		head := []fyne.CanvasObject{widget.NewText(o.Label.Render(i18n.T), name)}
 		stretch := 0
 		if o.Won {
@@ -136,7 +139,12 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 	var lines, legend []fyne.CanvasObject
 	for g, grade := range result.Grades {
 		strong, _ := toneAt(g).Colors()
-		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Icon(), strong, 24), widget.NewText(grade.Label.Render(i18n.T), widget.StyleStrong.Colored(strong))))
+		legend = append(legend, widget.Row(
+			6,
+			-1,
+			widget.NewIcon(toneAt(g).Icon(), strong, 24),
+			widget.NewText(grade.Label.Render(i18n.T), widget.StyleStrong.Colored(strong)),
+		))
 	}
 	if onProjector {
 		lines = append(lines, widget.NewWrappingRow(24, legend...))
@@ -192,7 +200,12 @@ func buildVoteOutcomePanel(result votes.VoteResult, largeText bool) fyne.CanvasO
 		side = 48
 	}
 	objects := []fyne.CanvasObject{
-		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(result.Headline.Render(i18n.T)), head.Colored(color))),
+		widget.Row(
+			12,
+			1,
+			widget.NewIcon(icon, color, side),
+			widget.NewText(strings.ToUpper(result.Headline.Render(i18n.T)), head.Colored(color)),
+		),
 		widget.NewText(result.Sentence.Render(i18n.T), sentence),
 		widget.NewText(result.RuleCitation.Render(i18n.T), widget.StyleSecondary),
 	}

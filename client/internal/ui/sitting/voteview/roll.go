@@ -39,9 +39,14 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 	}
 	rows := make([]nameRow, len(vote.Electors))
 	for i, e := range vote.Electors {
-		rows[i] = nameRow{ID: string(e.ID), Name: e.Name, Cells: voterCells(e, c.presenceToggle(vote, e)), Objects: func() []fyne.CanvasObject {
-			return []fyne.CanvasObject{widget.NewCard(c.voterCardData(e), c.presenceToggle(vote, e))}
-		}}
+		rows[i] = nameRow{
+			ID:    string(e.ID),
+			Name:  e.Name,
+			Cells: voterCells(e, c.presenceToggle(vote, e)),
+			Objects: func() []fyne.CanvasObject {
+				return []fyne.CanvasObject{widget.NewCard(c.voterCardData(e), c.presenceToggle(vote, e))}
+			},
+		}
 	}
 	out = append(out, c.eligibleList.TableOrList(rows, positionColumn(), table.Column{Width: 100}, table.Column{Width: 140}))
 	if len(vote.StandIns) > 0 {
@@ -83,7 +88,12 @@ func disconnectedName(voter votes.VoterRow) string {
 }
 
 func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, ShowsCheckMark: !voter.Absent}, Title: voter.Name, Subtitle: voter.Position, Compact: true}
+	data := widget.CardData{
+		Badge:    widget.Badge{Icon: icons.User, ShowsCheckMark: !voter.Absent},
+		Title:    voter.Name,
+		Subtitle: voter.Position,
+		Compact:  true,
+	}
 	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipPositive)
 	if voter.Absent {
 		presence = widget.NewChip(i18n.T("vote.chair.absent"), widget.ChipNeutral)
@@ -107,15 +117,22 @@ func (c *ChairPanel) presenceToggle(vote votes.VoteRow, voter votes.VoterRow) fu
 	mark := func(as attendance.Presence) func() {
 		return func() {
 			taps.ExpectChange() // it would record the opposite
-			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.RecordPresence{People: []meeting.PersonID{voter.ID}, As: as, Sitting: c.view.Sitting}))
+			c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.RecordPresence{
+				People:  []meeting.PersonID{voter.ID},
+				As:      as,
+				Sitting: c.view.Sitting,
+			}))
 		}
 	}
 	if voter.Absent {
 		return mark(attendance.Present)
 	}
 	return func() { // the minutes list a person who has left as having attended
-		widget.ShowMenu(pane.CanvasOf(c.stack.Object()), widget.MenuItem{Icon: icons.LogOut, Label: i18n.T("attendance.left"), Run: mark(attendance.Left)},
-			widget.MenuItem{Icon: icons.X, Label: i18n.T("attendance.absent"), Run: mark(attendance.Absent)})
+		widget.ShowMenu(
+			pane.CanvasOf(c.stack.Object()),
+			widget.MenuItem{Icon: icons.LogOut, Label: i18n.T("attendance.left"), Run: mark(attendance.Left)},
+			widget.MenuItem{Icon: icons.X, Label: i18n.T("attendance.absent"), Run: mark(attendance.Absent)},
+		)
 	}
 }
 

@@ -69,31 +69,134 @@ func TestBallotScreenshots(t *testing.T) {
 			v.Mode = poll.Secret
 			v.ReminderCount = 1
 		}), tabletSize, i18n.Vietnamese, lightTheme, nil},
-		{"confirm", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{0}) }},
-		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phoneSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{1}) }},
-		{"confirm-remark-en", change(func(v *votes.BallotView) { v.AllowsRemarks = true }), tabletSize, i18n.English, lightTheme, func(b *Ballot) { b.selectAndAskToConfirm([]int{2}) }},
-		{"counted", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))},
-		{"counted-secret-phone-en", one(ballotViewAfterVoting(votes.BallotSending, poll.Secret)), phoneSize, i18n.English, lightTheme, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.Secret))},
-		{"counted-200", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)), tabletSize, i18n.Vietnamese, largeText, switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))},
-		{"waiting", one(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive), func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline })), tabletSize, i18n.Vietnamese, lightTheme, nil},
-		{"waiting-phone-200", one(modifiedCopy(ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline })), phoneSize, i18n.Vietnamese, largeText, nil},
-		{"late", one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) {
-			v.State = meeting.PollClosed
-			v.MayChangeBallot = false
-		}))},
-		{"away-en", one(newlyOpenedBallot()), tabletSize, i18n.English, lightTheme, switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.OwnBallot = nil }))},
-		{"ended", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-			v.State = meeting.PollClosed
-			v.MayVote = false
-		}))},
-		{"election", one(electionBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.toggleChoice(0); b.toggleChoice(2) }},
+		{
+			"confirm",
+			one(newlyOpenedBallot()),
+			tabletSize,
+			i18n.Vietnamese,
+			lightTheme,
+			func(b *Ballot) { b.selectAndAskToConfirm([]int{0}) },
+		},
+		{
+			"confirm-secret-phone",
+			change(func(v *votes.BallotView) { v.Mode = poll.Secret }),
+			phoneSize,
+			i18n.Vietnamese,
+			lightTheme,
+			func(b *Ballot) { b.selectAndAskToConfirm([]int{1}) },
+		},
+		{
+			"confirm-remark-en",
+			change(func(v *votes.BallotView) { v.AllowsRemarks = true }),
+			tabletSize,
+			i18n.English,
+			lightTheme,
+			func(b *Ballot) { b.selectAndAskToConfirm([]int{2}) },
+		},
+		{
+			"counted",
+			one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)),
+			tabletSize,
+			i18n.Vietnamese,
+			lightTheme,
+			switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive)),
+		},
+		{
+			"counted-secret-phone-en",
+			one(ballotViewAfterVoting(votes.BallotSending, poll.Secret)),
+			phoneSize,
+			i18n.English,
+			lightTheme,
+			switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.Secret)),
+		},
+		{
+			"counted-200",
+			one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)),
+			tabletSize,
+			i18n.Vietnamese,
+			largeText,
+			switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive)),
+		},
+		{
+			"waiting",
+			one(modifiedCopy(
+				ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive),
+				func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline },
+			)),
+			tabletSize,
+			i18n.Vietnamese,
+			lightTheme,
+			nil,
+		},
+		{
+			"waiting-phone-200",
+			one(modifiedCopy(
+				ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.Secret),
+				func(v *votes.BallotView) { v.Status.ConnState = session.ConnOffline },
+			)),
+			phoneSize,
+			i18n.Vietnamese,
+			largeText,
+			nil,
+		},
+		{
+			"late",
+			one(ballotViewAfterVoting(votes.BallotSending, poll.NamesShownLive)),
+			tabletSize,
+			i18n.Vietnamese,
+			lightTheme,
+			switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) {
+				v.State = meeting.PollClosed
+				v.MayChangeBallot = false
+			})),
+		},
+		{
+			"away-en",
+			one(newlyOpenedBallot()),
+			tabletSize,
+			i18n.English,
+			lightTheme,
+			switchToView(modifiedCopy(
+				ballotViewAfterVoting(votes.BallotOnOtherDevice, poll.Secret),
+				func(v *votes.BallotView) { v.OwnBallot = nil },
+			)),
+		},
+		{
+			"ended",
+			one(newlyOpenedBallot()),
+			tabletSize,
+			i18n.Vietnamese,
+			lightTheme,
+			switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
+				v.State = meeting.PollClosed
+				v.MayVote = false
+			})),
+		},
+		{"election", one(electionBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) {
+			b.toggleChoice(0)
+			b.toggleChoice(2)
+		}},
 		{"election-phone-200", one(electionBallot()), phoneSize, i18n.Vietnamese, largeText, nil},
 		{"confidence", one(confidenceBallot()), portraitSize, i18n.Vietnamese, lightTheme, nil},
 		{"confidence-phone-en", one(confidenceBallot()), phoneSize, i18n.English, lightTheme, nil},
 		{"line", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, (*Ballot).minimize},
 		{"line-phone-200", one(newlyOpenedBallot()), phoneSize, i18n.Vietnamese, largeText, (*Ballot).minimize},
-		{"result-secret", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(announcedBallot(approvalResult(12, 3, 2), votes.BallotFoundInList))},
-		{"result-phone-en", one(newlyOpenedBallot()), phoneSize, i18n.English, lightTheme, switchToView(announcedBallot(approvalResult(9, 6, 2), votes.BallotMissingFromList))},
+		{
+			"result-secret",
+			one(newlyOpenedBallot()),
+			tabletSize,
+			i18n.Vietnamese,
+			lightTheme,
+			switchToView(announcedBallot(approvalResult(12, 3, 2), votes.BallotFoundInList)),
+		},
+		{
+			"result-phone-en",
+			one(newlyOpenedBallot()),
+			phoneSize,
+			i18n.English,
+			lightTheme,
+			switchToView(announcedBallot(approvalResult(9, 6, 2), votes.BallotMissingFromList)),
+		},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d := *p.device
@@ -126,8 +229,17 @@ func TestProjectorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*votes.VoteOnProjector)) votes.VoteOnProjector {
-		v := votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.NamesShownLive, State: meeting.AcceptingBallots, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
-			HasDeadline: true, ClosesAt: uitest.In(85 * time.Second), VotedCount: 14, VoterCount: 19}
+		v := votes.VoteOnProjector{
+			Question:    sampleQuestion,
+			Mode:        poll.NamesShownLive,
+			State:       meeting.AcceptingBallots,
+			Choices:     sampleStandardChoices(),
+			Threshold:   committeePoll(poll.NamesShownLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
+			HasDeadline: true,
+			ClosesAt:    uitest.In(85 * time.Second),
+			VotedCount:  14,
+			VoterCount:  19,
+		}
 		f(&v)
 		return v
 	}

@@ -40,7 +40,12 @@ func SlidePageIndicator(startIndex, shownCount, total int) []fyne.CanvasObject {
 	if shownCount == total {
 		return nil
 	}
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.wall_part", startIndex+1, startIndex+shownCount, total), widget.StyleCardTitle.Colored(theme.AccentColor))}
+	return []fyne.CanvasObject{
+		widget.NewText(
+			i18n.T("vote.wall_part", startIndex+1, startIndex+shownCount, total),
+			widget.StyleCardTitle.Colored(theme.AccentColor),
+		),
+	}
 }
 
 // projectorTextSizeCount is the number of content sizes; size 0 is the largest.
@@ -75,7 +80,10 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int, timeLe
 	case v.Result != nil:
 		objects = append(objects, projectorResult(*v.Result, sizeIndex, slideIndex)...)
 		if v.Result.BallotListDigest != "" {
-			objects = append(objects, widget.NewText(i18n.T("vote.digest", shortDigest(v.Result.BallotListDigest)), widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
+			objects = append(objects, widget.NewText(
+				i18n.T("vote.digest", shortDigest(v.Result.BallotListDigest)),
+				widget.StyleSecondary.Colored(theme.SecondaryTextColor),
+			))
 		}
 	case v.State == meeting.QuestionDisplayed:
 		objects = append(objects, projectorBallotChoiceObjects(v, slideIndex)...)
@@ -126,7 +134,12 @@ func projectorBallotChoiceObjects(v votes.VoteOnProjector, slideIndex int) []fyn
 	for _, c := range part {
 		tone := appearanceOf(c.Side)
 		strong, _ := tone.Colors()
-		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Icon(), strong, 30), widget.NewText(c.Label.Render(i18n.T), widget.StyleHeading.Colored(strong))))
+		lines = append(lines, widget.Row(
+			10,
+			-1,
+			widget.NewIcon(tone.Icon(), strong, 30),
+			widget.NewText(c.Label.Render(i18n.T), widget.StyleHeading.Colored(strong)),
+		))
 	}
 	out = append(out, SlidePageIndicator(from, len(part), len(v.Choices))...)
 	return append(out, widget.NewWrappingRow(28, lines...))
@@ -144,8 +157,16 @@ func projectorTurnout(v votes.VoteOnProjector, timeLeft *widget.Text) []fyne.Can
 		label = i18n.JoinWithDots(label, i18n.T("vote.chair.rest_absent", v.AbsentCount))
 	}
 	figures = append(figures, buildLabeledNumberPanel(voted, label, theme.AccentColor, icons.Vote))
-	bar := chart.NewResultBar(40, chart.ResultBarSegment{Count: v.VotedCount, Appearance: widget.AnswerPlain}, chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
-	return []fyne.CanvasObject{pane.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(v.Threshold.Render(i18n.T), widget.StyleHeading.Colored(theme.SecondaryTextColor))}
+	bar := chart.NewResultBar(
+		40,
+		chart.ResultBarSegment{Count: v.VotedCount, Appearance: widget.AnswerPlain},
+		chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true},
+	)
+	return []fyne.CanvasObject{
+		pane.EqualColumnsOrStack(24, 300, figures...),
+		bar,
+		widget.NewText(v.Threshold.Render(i18n.T), widget.StyleHeading.Colored(theme.SecondaryTextColor)),
+	}
 }
 
 func buildLabeledNumberPanel(number *widget.Text, label string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {

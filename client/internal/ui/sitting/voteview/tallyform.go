@@ -55,7 +55,14 @@ type form struct {
 
 // openTallyForm pushes the form on the host's stack. It must be called on the main goroutine.
 func openTallyForm(host tallyHost, view votes.ManualTallyView) {
-	f := &form{host: host, view: view, chairmanVoteComponent: pane.NewComponent(), errorBanner: pane.NewComponent(), optionChosenByChairman: -1, sumText: widget.NewText("", widget.StyleStrong)}
+	f := &form{
+		host:                   host,
+		view:                   view,
+		chairmanVoteComponent:  pane.NewComponent(),
+		errorBanner:            pane.NewComponent(),
+		optionChosenByChairman: -1,
+		sumText:                widget.NewText("", widget.StyleStrong),
+	}
 	if view.CurrentTally != nil {
 		f.optionChosenByChairman = view.CurrentTally.Chairman
 	}
@@ -94,7 +101,10 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 	if f.reasonField != nil {
 		objects = append(objects, f.reasonField)
 	}
-	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { f.draft.Discard(); f.closeForm() }), widget.NewButton(i18n.T(yes), widget.ButtonFilled, f.save))
+	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+		f.draft.Discard()
+		f.closeForm()
+	}), widget.NewButton(i18n.T(yes), widget.ButtonFilled, f.save))
 	f.page = pane.FormLayout(i18n.T(title), f.closeForm, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.draft = pane.NewDraft(host.Drafts, host.DraftKey, f.allFields()...)
 	f.onChanged()
@@ -382,13 +392,24 @@ func (f *form) save() {
 	}
 	var err error
 	if f.view.IsCorrection {
-		err = f.host.Commands.Submit(f.view.Meeting, meeting.CorrectManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures, Reason: reason})
+		err = f.host.Commands.Submit(f.view.Meeting, meeting.CorrectManualTally{
+			Item:   f.view.Item,
+			Vote:   f.view.Vote,
+			Tally:  figures,
+			Reason: reason,
+		})
 	} else {
-		err = f.host.Commands.Submit(f.view.Meeting, meeting.EnterManualTally{Item: f.view.Item, Vote: f.view.Vote, Tally: figures,
-			PlanDigest: f.view.PlanDigest})
+		err = f.host.Commands.Submit(f.view.Meeting, meeting.EnterManualTally{
+			Item:       f.view.Item,
+			Vote:       f.view.Vote,
+			Tally:      figures,
+			PlanDigest: f.view.PlanDigest,
+		})
 	}
 	if err != nil {
-		f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
+		f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
+			return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
+		})
 		f.page.Refresh()
 		return
 	}

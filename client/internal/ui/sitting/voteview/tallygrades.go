@@ -43,7 +43,12 @@ func (f *form) layOutGradeFields() (out []fyne.CanvasObject) {
 		for g, field := range f.grades[i].fields {
 			fields[g] = field
 		}
-		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), pane.EqualColumnsOrStack(theme.Gap, 150, fields...), f.grades[i].sumText))
+		out = append(out, widget.Divider(), widget.Column(
+			8,
+			widget.Column(0, head...),
+			pane.EqualColumnsOrStack(theme.Gap, 150, fields...),
+			f.grades[i].sumText,
+		))
 	}
 	return out
 }

@@ -25,7 +25,8 @@ func (d *SecretaryPanel) draftStorageKey(vote meeting.VoteID) string {
 func (d *SecretaryPanel) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out voteDraft) {
 	before, _ := json.Marshal(f)
 	var stored voteDraft
-	if json.Unmarshal([]byte(d.chairPanel.draftStore.LoadDraft(d.draftStorageKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {
+	if json.Unmarshal([]byte(d.chairPanel.draftStore.LoadDraft(d.draftStorageKey(vote))), &stored) == nil &&
+		(vote == "" || string(stored.Before) == string(before)) {
 		if stored.Form.Settings != nil {
 			stored.Before = before
 			return stored
@@ -46,7 +47,12 @@ func (v *voteForm) storeDraft() {
 	if v.page == nil {
 		return // the form is still being built
 	}
-	now := voteDraft{Before: v.voteJSONBeforeEditing, Form: v.form, Seats: v.seatCountField.Text(), Page: v.pageNumberField.Text()}
+	now := voteDraft{
+		Before: v.voteJSONBeforeEditing,
+		Form:   v.form,
+		Seats:  v.seatCountField.Text(),
+		Page:   v.pageNumberField.Text(),
+	}
 	now.Form.Question = v.questionField.Text()
 	now.Form.Options = nil
 	for _, o := range v.optionFields {

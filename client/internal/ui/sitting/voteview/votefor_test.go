@@ -72,13 +72,20 @@ func TestRefusedOralVoteShowsTheReason(t *testing.T) {
 
 func TestOralVoteScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	uitest.AssertScreenshot(t, "vote-for-phone", i18n.Vietnamese, lightTheme, phoneSize, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-		r := oralVoteRow()
-		r.Choices = opinionBallot().Choices
-		c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, o, size, nil)
-		c.openVoteOnBehalf(r, r.NotYetVoted[0])
-		return canvas
-	})
+	uitest.AssertScreenshot(
+		t,
+		"vote-for-phone",
+		i18n.Vietnamese,
+		lightTheme,
+		phoneSize,
+		func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+			r := oralVoteRow()
+			r.Choices = opinionBallot().Choices
+			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, o, size, nil)
+			c.openVoteOnBehalf(r, r.NotYetVoted[0])
+			return canvas
+		},
+	)
 }
 
 func TestVisibleEntryIsCorrectedWithoutAQuestion(t *testing.T) {

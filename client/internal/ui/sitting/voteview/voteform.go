@@ -50,7 +50,14 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	}
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
-	v := &voteForm{secretaryPanel: d, vote: vote, form: f, voteJSONBeforeEditing: stored.Before, body: pane.NewComponent(), errorBanner: pane.NewComponent()}
+	v := &voteForm{
+		secretaryPanel:        d,
+		vote:                  vote,
+		form:                  f,
+		voteJSONBeforeEditing: stored.Before,
+		body:                  pane.NewComponent(),
+		errorBanner:           pane.NewComponent(),
+	}
 	v.isKindChosen = f.Kind != "" && (vote != "" || f.Kind != d.kindOfItem())
 	v.showAdvanced = f.Template.NeedsOptions() || f.Template.IsWrittenOpinion() // their own fields must be filled in
 	if f.Kind == "" {
@@ -75,12 +82,21 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	}
 	v.storeDraftWhenFieldsChange(v.questionField, v.seatCountField, v.pageNumberField)
 	v.rebuild()
-	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() { v.deleteDraft(); v.closeForm() }), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
+	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+		v.deleteDraft()
+		v.closeForm()
+	}), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
 	title := i18n.T("vote.desk.add")
 	if vote != "" {
 		title = i18n.T("vote.desk.edit")
 	}
-	v.page = pane.WideLayout(title, v.closeForm, widget.Column(theme.Gap, v.errorBanner.Object(), buttons), v.questionField, v.body.Object())
+	v.page = pane.WideLayout(
+		title,
+		v.closeForm,
+		widget.Column(theme.Gap, v.errorBanner.Object(), buttons),
+		v.questionField,
+		v.body.Object(),
+	)
 	page := pane.Page{Object: v.page, OnBack: v.closeForm}
 	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = v.questionField.Focusable()
@@ -157,7 +173,10 @@ func (v *voteForm) matterSettings() []fyne.CanvasObject {
 		for _, o := range v.optionFields {
 			objects = append(objects, o)
 		}
-		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.ButtonTinted, func() { v.addOption(""); v.rebuild() }).WithIcon(icons.Plus)))
+		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.ButtonTinted, func() {
+			v.addOption("")
+			v.rebuild()
+		}).WithIcon(icons.Plus)))
 	}
 	return objects
 }
@@ -185,7 +204,9 @@ func (v *voteForm) templateSection() fyne.CanvasObject {
 			options[i].Detail = "" // the chosen rule sets the majority
 		}
 	}
-	return explainedDropDown(i18n.T("vote.desk.template"), options, slices.Index(all, v.form.Template), func(i int) { v.setTemplate(all[i]) })
+	return explainedDropDown(i18n.T("vote.desk.template"), options, slices.Index(all, v.form.Template), func(i int) {
+		v.setTemplate(all[i])
+	})
 }
 
 // setTemplate switches to another template and applies its defaults. Voters selected by name are kept.

@@ -33,7 +33,13 @@ func testItem() agenda.ItemRow {
 // in place of a member) who may not vote.
 func testEligibleVoters() (e votes.EligibleVoters) {
 	for i, n := range sampleNames {
-		e.People = append(e.People, votes.EligibleVoter{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", IsMember: i != 4, IsGuest: i == 4})
+		e.People = append(e.People, votes.EligibleVoter{
+			ID:       meeting.PersonID(fmt.Sprint("p", i)),
+			Name:     n,
+			Position: "Giám đốc Sở",
+			IsMember: i != 4,
+			IsGuest:  i == 4,
+		})
 	}
 	e.StandIns = []votes.StandIn{{Name: "Hoàng Thị Lan Chi", StandsInFor: "Vũ Đức Thành"}}
 	return e
@@ -72,7 +78,11 @@ func tapCard(t *testing.T, c fyne.Canvas, title string) {
 
 // submitForm opens all settings of the vote form, calls the fill function to enter values, and saves the form. It returns the values
 // that the form sent.
-func submitForm(t *testing.T, f votes.VoteForm, fill func(c fyne.Canvas)) (sent []votes.VoteForm, actions *fakeVotePanelActions, c fyne.Canvas) {
+func submitForm(
+	t *testing.T,
+	f votes.VoteForm,
+	fill func(c fyne.Canvas),
+) (sent []votes.VoteForm, actions *fakeVotePanelActions, c fyne.Canvas) {
 	t.Helper()
 	actions = &fakeVotePanelActions{view: votesView()}
 	d, canvas := showSecretaryPanel(t, actions, lightTheme, tabletSize)
@@ -395,8 +405,22 @@ func TestVoteFormScreenshots(t *testing.T) {
 		{"form-about", about, tabletSize, i18n.Vietnamese, lightTheme, nil},
 		{"form-about-phone-en", about, phoneSize, i18n.English, darkTheme, nil},
 		{"form-more", chosen, portraitSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
-		{"form-more-phone", chosen, fyne.NewSize(360, 2400), i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
-		{"form-more-200-dark", chosen, fyne.NewSize(1280, 2600), i18n.Vietnamese, theme.Options{Mode: theme.Dark, Scale: 2}, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
+		{
+			"form-more-phone",
+			chosen,
+			fyne.NewSize(360, 2400),
+			i18n.Vietnamese,
+			lightTheme,
+			func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") },
+		},
+		{
+			"form-more-200-dark",
+			chosen,
+			fyne.NewSize(1280, 2600),
+			i18n.Vietnamese,
+			theme.Options{Mode: theme.Dark, Scale: 2},
+			func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") },
+		},
 		{"form-kinds", about, portraitSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
 			uitest.TapText(c, i18n.T("vote.template.resolution"))

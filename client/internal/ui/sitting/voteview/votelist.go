@@ -61,7 +61,12 @@ func (c *ChairPanel) buildVoteList(rows []votes.VoteRow, timeLeft *widget.Chip) 
 	if len(rows) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
 	}
-	return pane.FormLayout(i18n.T("vote.chair.all", len(rows)), func() { c.stack.Back() }, pane.FooterWithNotices(nil, c.statusBanners()...), objects...)
+	return pane.FormLayout(
+		i18n.T("vote.chair.all", len(rows)),
+		func() { c.stack.Back() },
+		pane.FooterWithNotices(nil, c.statusBanners()...),
+		objects...,
+	)
 }
 
 // itemHeader returns the heading of an item's votes and marks the current item.
@@ -70,7 +75,11 @@ func itemHeader(vote votes.VoteRow, isCurrent bool) fyne.CanvasObject {
 	if isCurrent {
 		head = append(head, widget.NewChip(i18n.T("agenda.running"), widget.ChipPositive))
 	}
-	return widget.WithPadding(0, 6, widget.Column(2, widget.NewWrappingRow(8, head...), widget.NewText(vote.ItemTitle, widget.StyleSecondary)))
+	return widget.WithPadding(0, 6, widget.Column(
+		2,
+		widget.NewWrappingRow(8, head...),
+		widget.NewText(vote.ItemTitle, widget.StyleSecondary),
+	))
 }
 
 // buildVoteListRow builds one entry of the list. A vote that can be started also names the voters without a device and
@@ -150,6 +159,13 @@ func didNotPass(vote votes.VoteRow) bool {
 
 // voteCard returns the list card of a vote with its status.
 func voteCard(vote votes.VoteRow, timeLeft *widget.Chip, open func()) *widget.Card {
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, ShowsCheckMark: vote.State == meeting.Announced && !didNotPass(vote)}, Title: vote.Question,
-		Subtitle: voteSummary(vote), Chips: cardChips(vote, timeLeft), ChipsBelow: theme.HasMouseDensity(), Selected: vote.State == meeting.AcceptingBallots || vote.State == meeting.Tallied, ShowChevron: true}, open)
+	return widget.NewCard(widget.CardData{
+		Badge:       widget.Badge{Icon: icons.Vote, ShowsCheckMark: vote.State == meeting.Announced && !didNotPass(vote)},
+		Title:       vote.Question,
+		Subtitle:    voteSummary(vote),
+		Chips:       cardChips(vote, timeLeft),
+		ChipsBelow:  theme.HasMouseDensity(),
+		Selected:    vote.State == meeting.AcceptingBallots || vote.State == meeting.Tallied,
+		ShowChevron: true,
+	}, open)
 }

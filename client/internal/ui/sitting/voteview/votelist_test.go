@@ -43,8 +43,12 @@ func meetingVotes() []votes.VoteRow {
 		r.Question = "Giới thiệu nhân sự bổ nhiệm"
 		r.CanEdit = true
 	})
-	return []votes.VoteRow{copyVoteRowToAgendaItem(announcedVoteRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), copyVoteRowToAgendaItem(posed, "i2", "2", budget, "v1"), copyVoteRowToAgendaItem(other, "i2", "2", budget, "v2"),
-		copyVoteRowToAgendaItem(later, "i7", "7a", people, "v3")}
+	return []votes.VoteRow{
+		copyVoteRowToAgendaItem(announcedVoteRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"),
+		copyVoteRowToAgendaItem(posed, "i2", "2", budget, "v1"),
+		copyVoteRowToAgendaItem(other, "i2", "2", budget, "v2"),
+		copyVoteRowToAgendaItem(later, "i7", "7a", people, "v3"),
+	}
 }
 
 func TestVoteListOpensWithOneTap(t *testing.T) {
@@ -56,7 +60,8 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 		}
 		c.OpenAllVotes()
 		for _, r := range meetingVotes() {
-			if !slices.ContainsFunc(findAll[*widget.Card](canvas), func(x *widget.Card) bool { return x.Data().Title == r.Question }) || !showsText(canvas, r.ItemTitle) {
+			if !slices.ContainsFunc(findAll[*widget.Card](canvas), func(x *widget.Card) bool { return x.Data().Title == r.Question }) ||
+				!showsText(canvas, r.ItemTitle) {
 				t.Errorf("%s is not in the list", r.Question)
 			}
 		}

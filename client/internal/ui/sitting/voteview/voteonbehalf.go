@@ -44,8 +44,12 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 				send()
 				return
 			}
-			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", voter.Name, translatePhrase(choice.Label)), HelpText: i18n.T("vote.for.help"),
-				YesLabel: i18n.T("vote.for.yes"), NoLabel: i18n.T("common.cancel")}, send)
+			c.confirm(widget.Confirmation{
+				Title:    i18n.T("vote.for.ask", voter.Name, translatePhrase(choice.Label)),
+				HelpText: i18n.T("vote.for.help"),
+				YesLabel: i18n.T("vote.for.yes"),
+				NoLabel:  i18n.T("common.cancel"),
+			}, send)
 		}))
 	}
 
@@ -53,10 +57,13 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 		Title:     i18n.T("vote.for.title"),
 		LinkLabel: i18n.T("common.cancel"),
 		LinkIcon:  icons.X,
-		OnLink:    func() { typed.Discard(); leave() },
-		Above:     []fyne.CanvasObject{widget.NewText(voter.Name, widget.StyleHeading)},
-		Question:  vote.Question,
-		Answers:   ballotsheet.OneOf(answers),
+		OnLink: func() {
+			typed.Discard()
+			leave()
+		},
+		Above:    []fyne.CanvasObject{widget.NewText(voter.Name, widget.StyleHeading)},
+		Question: vote.Question,
+		Answers:  ballotsheet.OneOf(answers),
 	}
 	if remarks {
 		page.Below = []fyne.CanvasObject{remark}
@@ -72,11 +79,22 @@ func (c *ChairPanel) enteredBallotRows(vote votes.VoteRow) (rows []nameRow) {
 	for _, e := range vote.EnteredBallots {
 		text := i18n.Join(": ", i18n.T("vote.for.entered"), translatePhrase(e.Choice))
 		correct := func() { c.openVoteOnBehalf(vote, e.VoterRow) }
-		rows = append(rows, nameRow{ID: string(e.ID), Name: e.Name, Cells: []table.Cell{{Text: e.Position}, {Text: text}}, OnPress: correct,
+		rows = append(rows, nameRow{
+			ID:      string(e.ID),
+			Name:    e.Name,
+			Cells:   []table.Cell{{Text: e.Position}, {Text: text}},
+			OnPress: correct,
 			Objects: func() []fyne.CanvasObject {
-				data := widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: e.Name, Subtitle: text, Compact: true, ShowChevron: true}
+				data := widget.CardData{
+					Badge:       widget.Badge{ShowsCheckMark: true},
+					Title:       e.Name,
+					Subtitle:    text,
+					Compact:     true,
+					ShowChevron: true,
+				}
 				return []fyne.CanvasObject{widget.NewCard(data, correct)}
-			}})
+			},
+		})
 	}
 	return rows
 }
@@ -88,8 +106,14 @@ func (c *ChairPanel) OpenTallyForm(vote agenda.VoteRef) {
 		c.showCommandResult(device.NewError(meeting.BadState))
 		return
 	}
-	openTallyForm(tallyHost{Stack: c.stack, IsPanel: c.isAtDesk, Commands: c.commands, Drafts: c.draftStore,
-		DraftKey: "figures/" + opinionDraftStorageKey(vote) + view.PlanDigest, OnSaved: func() { c.showCommandResult(nil) }}, view)
+	openTallyForm(tallyHost{
+		Stack:    c.stack,
+		IsPanel:  c.isAtDesk,
+		Commands: c.commands,
+		Drafts:   c.draftStore,
+		DraftKey: "figures/" + opinionDraftStorageKey(vote) + view.PlanDigest,
+		OnSaved:  func() { c.showCommandResult(nil) },
+	}, view)
 }
 
 func isTallyNext(vote votes.VoteRow) bool {

@@ -462,7 +462,11 @@ func (f *Fake) SendLiveStroke(_ string, _ annotations.StrokeDestination, s ink.S
 
 func (f *Fake) EraseStrokes(_ string, target annotations.StrokeDestination, results []annotations.EraseResult) error {
 	for _, r := range results {
-		f.InkView.Private = f.InkView.Private.Apply(ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.RemainingPieces}, "", SampleMeetingTime)
+		f.InkView.Private = f.InkView.Private.Apply(
+			ink.StrokesReplaced{IDs: []string{r.Stroke.ID}, Strokes: r.RemainingPieces},
+			"",
+			SampleMeetingTime,
+		)
 	}
 	return f.recordCommand("rub %d on page %d", len(results), target.Page)
 }

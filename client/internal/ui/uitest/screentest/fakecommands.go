@@ -15,7 +15,12 @@ func (f *Fake) Submit(meetingID string, cmd meeting.Command) error {
 	}
 	if c, ok := cmd.(meeting.RecordConclusion); ok {
 		is := &f.ConclusionView.Item.Conclusion
-		*is = agenda.Conclusion{Revision: is.Revision + 1, Text: c.Text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
+		*is = agenda.Conclusion{
+			Revision:   is.Revision + 1,
+			Text:       c.Text,
+			AuthorName: "Đỗ Thị Lan",
+			At:         SampleMeetingTime,
+		}
 	}
 	if len(f.Official.State.Sittings) > 0 { // a meeting that the real commands have built
 		return f.Official.Execute(f.Official.User, cmd)

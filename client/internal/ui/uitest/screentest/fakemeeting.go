@@ -48,7 +48,12 @@ func (f *Fake) NotesView(_ string, item meeting.ItemID, limit int) minutes.View 
 }
 
 func (f *Fake) NoteTargets(string) []minutes.ItemForNotes {
-	return []minutes.ItemForNotes{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11"}, {ID: "i2", Number: "2", Title: "Kế hoạch đầu tư công năm 2027", Running: true}}
+	return []minutes.ItemForNotes{{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11"}, {
+		ID:      "i2",
+		Number:  "2",
+		Title:   "Kế hoạch đầu tư công năm 2027",
+		Running: true,
+	}}
 }
 
 func (f *Fake) UpdateNoteDraft(_ string, item meeting.ItemID, text string) {
@@ -57,7 +62,13 @@ func (f *Fake) UpdateNoteDraft(_ string, item meeting.ItemID, text string) {
 
 func (f *Fake) TakeNote(_ string, item meeting.ItemID, text string) error {
 	if f.CommandErr == nil {
-		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.NoteRow{ID: "new", Item: "i2", ItemNumber: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
+		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.NoteRow{
+			ID:         "new",
+			Item:       "i2",
+			ItemNumber: "2",
+			Text:       text,
+			At:         time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local),
+		})
 	}
 	return f.recordCommand("take %q %s", item, text)
 }

@@ -52,9 +52,15 @@ func fakeFile(content string, bytes int64) official.File {
 
 // Execute applies a command as the given person, with the server's authority.
 func (f *FakeOfficial) Execute(person meeting.PersonID, cmd meeting.Command) error {
-	actor := meeting.Actor{Person: person, IsRoomSecretary: true, RemovedFromRoster: f.Roster.RemovedPersonIDs, Roster: f.Roster}
+	actor := meeting.Actor{
+		Person:            person,
+		IsRoomSecretary:   true,
+		RemovedFromRoster: f.Roster.RemovedPersonIDs,
+		Roster:            f.Roster,
+	}
 	switch cmd.(type) {
-	case meeting.ConfigureOfficial, meeting.SubmitOfficial, meeting.ApproveOfficial, meeting.SignOfficial, meeting.NumberOfficial, meeting.AttachOfficialScan, meeting.IssueOfficial:
+	case meeting.ConfigureOfficial, meeting.SubmitOfficial, meeting.ApproveOfficial, meeting.SignOfficial,
+		meeting.NumberOfficial, meeting.AttachOfficialScan, meeting.IssueOfficial:
 		actor.IsServer = true
 	}
 	events, err := meeting.Decide(f.State, actor, cmd, SampleMeetingTime)
@@ -94,10 +100,19 @@ func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.
 		c.State = meeting.State{}
 		c.View.Received = []protocol.MeetingSummary{{ID: c.ID, Title: f.State.Title, Official: notices}}
 	}
-	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{Document: doc,
-		Step: f.State.NextOfficialStep(f.User, ref, c.Now), Remarks: f.State.OfficialRemarks(f.User, ref),
-		Outdated: doc.Latest().TextDigest != f.textDigest(), NextSerial: 7, Mail: f.CanMail, Blanks: f.Blanks, HasTemplate: f.HasTemplate,
-		Addressees: f.Addressees, UnknownSerialYear: f.UnknownSerialYear, StatedSerial: f.StatedSerial})
+	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{
+		Document:          doc,
+		Step:              f.State.NextOfficialStep(f.User, ref, c.Now),
+		Remarks:           f.State.OfficialRemarks(f.User, ref),
+		Outdated:          doc.Latest().TextDigest != f.textDigest(),
+		NextSerial:        7,
+		Mail:              f.CanMail,
+		Blanks:            f.Blanks,
+		HasTemplate:       f.HasTemplate,
+		Addressees:        f.Addressees,
+		UnknownSerialYear: f.UnknownSerialYear,
+		StatedSerial:      f.StatedSerial,
+	})
 }
 
 func (f *FakeOfficial) Office() roster.State { return f.Roster }
@@ -120,11 +135,22 @@ func (f *FakeOfficial) RequestComments(t officialdocs.Target, until time.Time) e
 }
 
 func (f *FakeOfficial) Comment(t officialdocs.Target, text string) error {
-	return f.Execute(f.User, meeting.CommentOnOfficial{OfficialRef: t.Ref, Version: t.Version, ID: fakeFile(text, 1).Hash[:8], Text: text})
+	return f.Execute(f.User, meeting.CommentOnOfficial{
+		OfficialRef: t.Ref,
+		Version:     t.Version,
+		ID:          fakeFile(text, 1).Hash[:8],
+		Text:        text,
+	})
 }
 
 func (f *FakeOfficial) Return(t officialdocs.Target, reason string, marks ...ink.Stroke) error {
-	return f.Execute(f.User, meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason, Marks: marks})
+	return f.Execute(f.User, meeting.ReturnOfficial{
+		OfficialRef: t.Ref,
+		Version:     t.Version,
+		Hash:        t.Hash,
+		Reason:      reason,
+		Marks:       marks,
+	})
 }
 
 func (f *FakeOfficial) StartCorrection(t officialdocs.Target, reason string) error {
@@ -132,13 +158,25 @@ func (f *FakeOfficial) StartCorrection(t officialdocs.Target, reason string) err
 }
 
 func (f *FakeOfficial) Submit(t officialdocs.Target, until time.Time, done func(error)) {
-	done(f.Execute(f.User, meeting.SubmitOfficial{OfficialRef: t.Ref, Version: t.Version, File: fakeFile(fmt.Sprint(t.Version, f.Text), 1),
-		TextDigest: f.textDigest(), Issuing: f.State.OfficialIssuing(t.Ref, f.Roster, org.DateOf(SampleMeetingTime)), Signers: f.Signers, Until: until}))
+	done(f.Execute(f.User, meeting.SubmitOfficial{
+		OfficialRef: t.Ref,
+		Version:     t.Version,
+		File:        fakeFile(fmt.Sprint(t.Version, f.Text), 1),
+		TextDigest:  f.textDigest(),
+		Issuing:     f.State.OfficialIssuing(t.Ref, f.Roster, org.DateOf(SampleMeetingTime)),
+		Signers:     f.Signers,
+		Until:       until,
+	}))
 }
 
 func (f *FakeOfficial) Approve(t officialdocs.Target, done func(error)) {
-	done(f.Execute(f.User, meeting.ApproveOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, TextDigest: f.textDigest(),
-		Concluded: f.State.Agenda}))
+	done(f.Execute(f.User, meeting.ApproveOfficial{
+		OfficialRef: t.Ref,
+		Version:     t.Version,
+		Hash:        t.Hash,
+		TextDigest:  f.textDigest(),
+		Concluded:   f.State.Agenda,
+	}))
 }
 
 func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, last protocol.LastSerial, done func(error)) {
@@ -177,8 +215,14 @@ func (f *FakeOfficial) AttachSignedFile(t officialdocs.Target, role official.Sig
 	if role == official.Seal {
 		signature.Name = "Ủy ban nhân dân xã Tân Minh"
 	}
-	done(f.Execute(f.User, meeting.SignOfficial{OfficialRef: t.Ref, Version: t.Version, PreviousHash: t.Hash, Number: v.Number,
-		File: fakeFile(t.Hash, v.LatestFile().Bytes+1), Signatures: []official.Signature{signature}}))
+	done(f.Execute(f.User, meeting.SignOfficial{
+		OfficialRef:  t.Ref,
+		Version:      t.Version,
+		PreviousHash: t.Hash,
+		Number:       v.Number,
+		File:         fakeFile(t.Hash, v.LatestFile().Bytes+1),
+		Signatures:   []official.Signature{signature},
+	}))
 }
 
 func (f *FakeOfficial) register() (out protocol.NumberRegister, err error) {

@@ -41,7 +41,8 @@ func (f *Fake) Send(call protocol.Call, reply any, done func(error)) {
 	case *protocol.TaskCalendar:
 		if request.Is(protocol.ReplaceTaskCalendar) && f.CommandErr == nil {
 			f.calendarRenewalCount++
-			f.CalendarPath = fmt.Sprintf("/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.calendarRenewalCount)
+			f.CalendarPath = fmt.Sprintf("/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH",
+				f.calendarRenewalCount)
 		}
 		request.Respond(protocol.TaskCalendar{Path: f.CalendarPath}, f.CommandErr)
 	case *protocol.OfficialText:

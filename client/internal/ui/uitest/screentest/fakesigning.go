@@ -40,7 +40,10 @@ func (f *Fake) LoadImage(open func() (io.ReadCloser, error), done func([]byte, e
 }
 
 func (f *Fake) Sign(doc signing.Document, c signing.Choice, secret string, done func(error)) (cancel func()) {
-	f.record("sign %s as %s with %s %s%s, secret %q, image %t", doc.Hash, doc.Role, c.Method, c.Certificate.Fingerprint, c.FilePath, secret, len(c.Image) > 0)
+	f.record(
+		"sign %s as %s with %s %s%s, secret %q, image %t", doc.Hash, doc.Role, c.Method, c.Certificate.Fingerprint,
+		c.FilePath, secret, len(c.Image) > 0,
+	)
 	f.FinishSigning = done
 	return func() { f.record("stop signing") }
 }

@@ -14,14 +14,22 @@ import (
 )
 
 func (f *Fake) Subtasks(id task.ID) []tasks.TaskRow {
-	return slices.DeleteFunc(slices.Concat(f.TaskBoard.AssignedToUser, f.TaskBoard.AssignedByUser), func(r tasks.TaskRow) bool { return r.Parent != id })
+	return slices.DeleteFunc(
+		slices.Concat(f.TaskBoard.AssignedToUser, f.TaskBoard.AssignedByUser),
+		func(r tasks.TaskRow) bool { return r.Parent != id },
+	)
 }
 
 // SubtaskAssignOptions returns the possible assignees of a subtask: everybody except the parent task's assigner and the
 // user.
 func (f *Fake) SubtaskAssignOptions(task.ID) tasks.AssignOptions {
 	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == SampleUser.ID || p.IsProjector }
-	return tasks.AssignOptions{CanAssign: true, CanAssignInOwnName: true, People: slices.DeleteFunc(SamplePeople(), no), RecentAssignees: SamplePeople()[2:3]}
+	return tasks.AssignOptions{
+		CanAssign:          true,
+		CanAssignInOwnName: true,
+		People:             slices.DeleteFunc(SamplePeople(), no),
+		RecentAssignees:    SamplePeople()[2:3],
+	}
 }
 
 func (f *Fake) NewSubtask(parent task.ID) tasks.TaskDraft {
@@ -86,12 +94,18 @@ func (f *Fake) Task(id task.ID) (tasks.TaskRow, bool) {
 func (f *Fake) MarkTaskSeen(id task.ID) {
 	f.record("saw task %s", id)
 	for i := range f.TaskBoard.AssignedToUser {
-		f.TaskBoard.AssignedToUser[i].HasUnseenChange = f.TaskBoard.AssignedToUser[i].HasUnseenChange && f.TaskBoard.AssignedToUser[i].ID != id
+		f.TaskBoard.AssignedToUser[i].HasUnseenChange = f.TaskBoard.AssignedToUser[i].HasUnseenChange &&
+			f.TaskBoard.AssignedToUser[i].ID != id
 	}
 }
 
 func (f *Fake) TaskAssignOptions() tasks.AssignOptions {
-	return tasks.AssignOptions{CanAssign: f.MayAssign, CanAssignInOwnName: f.MayAssign, People: SamplePeople(), RecentAssignees: SamplePeople()[2:3]}
+	return tasks.AssignOptions{
+		CanAssign:          f.MayAssign,
+		CanAssignInOwnName: f.MayAssign,
+		People:             SamplePeople(),
+		RecentAssignees:    SamplePeople()[2:3],
+	}
 }
 
 func (f *Fake) TaskMonthCalendar(month time.Time) tasks.MonthCalendar {
@@ -129,7 +143,13 @@ func (f *Fake) NewConclusionTask(id string, item meeting.ItemID) tasks.TaskDraft
 }
 
 func (f *Fake) AttachToStep(_ string, file desk.File) {
-	f.Attachments.Files = append(f.Attachments.Files, desk.Upload{ID: file.Name, Name: file.Name, TotalBytes: 4_000_000, SentBytes: 2_000_000, Stage: desk.UploadSending})
+	f.Attachments.Files = append(f.Attachments.Files, desk.Upload{
+		ID:         file.Name,
+		Name:       file.Name,
+		TotalBytes: 4_000_000,
+		SentBytes:  2_000_000,
+		Stage:      desk.UploadSending,
+	})
 }
 
 func (f *Fake) DetachFromStep(_, uploadID string) {
@@ -180,5 +200,11 @@ func (f *Fake) HasOutdatedTasks(_ string, item meeting.ItemID) bool {
 }
 
 func (f *Fake) RevisionOf(t task.Task) tasks.TaskDraft {
-	return tasks.TaskDraft{Revises: t.ID, Description: t.Description, Assignee: t.Assignee.Person, DueDate: t.Due, Source: t.Source}
+	return tasks.TaskDraft{
+		Revises:     t.ID,
+		Description: t.Description,
+		Assignee:    t.Assignee.Person,
+		DueDate:     t.Due,
+		Source:      t.Source,
+	}
 }

@@ -63,11 +63,19 @@ var (
 )
 
 func VietnameseOptions(scale float32) shell.Options {
-	return shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: scale}, PickFiles: StubPickFiles, Consoles: StubConsoles}
+	return shell.Options{
+		Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: scale},
+		PickFiles:   StubPickFiles,
+		Consoles:    StubConsoles,
+	}
 }
 
 func EnglishOptions(mode theme.Mode) shell.Options {
-	return shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: mode, Scale: 1}, PickFiles: StubPickFiles, Consoles: StubConsoles}
+	return shell.Options{
+		Preferences: shell.Preferences{Language: i18n.English, Mode: mode, Scale: 1},
+		PickFiles:   StubPickFiles,
+		Consoles:    StubConsoles,
+	}
 }
 
 // StubPickFiles is a file picker that never returns a selection.

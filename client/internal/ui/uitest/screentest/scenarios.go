@@ -26,21 +26,35 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 	f := SignedInFake()
 	at := func(h, m int) time.Time { return time.Date(2026, 11, 23, h, m, 0, 0, time.Local) }
 	row := func(id, name, position string, as attendance.Presence, since time.Time) rollcall.Attendee {
-		return rollcall.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, IsMember: true, Presence: as, Since: since}
+		return rollcall.Attendee{
+			PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position},
+			IsMember:  true,
+			Presence:  as,
+			Since:     since,
+		}
 	}
 	f.MeetingView.Phase = meeting.Published
 	f.MeetingView.IsSecretary = asSecretary
 	f.MeetingView.IsChair = false
 	f.MeetingView.CheckIn = agenda.CheckInStatus{CanCheckIn: true}
-	f.AttendanceView = rollcall.AttendanceView{MeetingExists: true, Title: f.MeetingView.Title, CanRecordAttendance: asSecretary, StandInCount: 1, OtherAttendeeCount: 4,
-		Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
+	f.AttendanceView = rollcall.AttendanceView{
+		MeetingExists:       true,
+		Title:               f.MeetingView.Title,
+		CanRecordAttendance: asSecretary,
+		StandInCount:        1,
+		OtherAttendeeCount:  4,
+		Quorum: rollcall.Quorum{
+			Quorum:       attendance.Quorum{Members: 19, Present: 11, Needed: 13},
+			RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)",
+		},
 		Rows: []rollcall.Attendee{
 			row("minh", "Nguyễn Văn Minh", "Chủ tịch Ủy ban nhân dân", attendance.Present, at(7, 52)),
 			row("an", "Trần Thị An", "Phó Chủ tịch Ủy ban nhân dân", "", time.Time{}),
 			row("binh", "Lê Quốc Bình", "Giám đốc Sở Tài chính", attendance.Present, at(8, 17)),
 			row("chi", "Phạm Thị Chi", "Giám đốc Sở Nội vụ", attendance.Absent, at(7, 40)),
 			row("dung", "Hoàng Tiến Dũng", "Giám đốc Sở Nông nghiệp và Môi trường", "", time.Time{}),
-		}}
+		},
+	}
 	f.AttendanceView.Rows[2].ArrivedLate = true
 	f.AttendanceView.Rows[3].InvitationResponse = meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}
 	f.AttendanceView.Rows[4].InvitationResponse = meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe"}
@@ -48,7 +62,12 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 }
 
 func SampleVersions() []reader.VersionRow {
-	return []reader.VersionRow{{Number: 1, Hash: "v1", PageCount: 10, UploadedAt: SampleMeetingTime.AddDate(0, 0, -9)}, {Number: 2, Hash: "v2", PageCount: 12, UploadedAt: SampleMeetingTime.AddDate(0, 0, -4)},
+	return []reader.VersionRow{{Number: 1, Hash: "v1", PageCount: 10, UploadedAt: SampleMeetingTime.AddDate(0, 0, -9)}, {
+		Number:     2,
+		Hash:       "v2",
+		PageCount:  12,
+		UploadedAt: SampleMeetingTime.AddDate(0, 0, -4),
+	},
 		{Number: 3, Hash: "v3", PageCount: 12, UploadedAt: SampleMeetingTime}}
 }
 
@@ -60,13 +79,19 @@ const SampleConclusion = "Ủy ban nhân dân thống nhất nội dung Tờ tr�
 func FakeWithConclusion(text string) *Fake {
 	f := FakeWithSecretaryTakingMinutes()
 	row := f.MeetingView.Items[1]
-	row.Votes = []agenda.ItemVote{{VoteRef: agenda.VoteRef{Meeting: "m", Item: row.ID, Vote: "v"}, ResultAnnounced: true,
-		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", ResultText: poll.LiteralPhrase("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
+	row.Votes = []agenda.ItemVote{{
+		VoteRef:         agenda.VoteRef{Meeting: "m", Item: row.ID, Vote: "v"},
+		ResultAnnounced: true,
+		Question:        "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công",
+		ResultText:      poll.LiteralPhrase("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân"),
+	}}
 	if text != "" {
 		row.Conclusion = agenda.Conclusion{Revision: 2, Text: text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
 	}
 	f.ConclusionView = conclusions.View{ItemVisible: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
-		{ID: "an", Name: "Trần Thị An", Position: "Giám đốc Sở Tài chính"}, {ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Xây dựng"}}}
+		{ID: "an", Name: "Trần Thị An", Position: "Giám đốc Sở Tài chính"},
+		{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Xây dựng"},
+	}}
 	return f
 }
 
@@ -83,10 +108,27 @@ func FakeWithExtremeData() *Fake {
 	titles := []string{LongTitle, LongWord, "Báo cáo"}
 	who := device.PersonRow{ID: "long", Name: LongName, Position: LongTitle, Unit: LongWord}
 	f.RoomsView = device.RoomsView{Rooms: []device.RoomRow{
-		{Key: "a", Name: LongWord, Address: "phong-hop-" + strings.Repeat("a", 200) + ".local:8443", Status: device.RoomReachable, LastUserName: LongName},
-		{Key: "b", Name: LongTitle, Address: "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443", Status: device.RoomUnreachable, Remembered: true, KeyMismatch: true},
+		{
+			Key:          "a",
+			Name:         LongWord,
+			Address:      "phong-hop-" + strings.Repeat("a", 200) + ".local:8443",
+			Status:       device.RoomReachable,
+			LastUserName: LongName,
+		},
+		{
+			Key:         "b",
+			Name:        LongTitle,
+			Address:     "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443",
+			Status:      device.RoomUnreachable,
+			Remembered:  true,
+			KeyMismatch: true,
+		},
 	}}
-	f.SignInView = device.SignInView{Usage: device.UsageShared, RoomName: LongTitle, People: append([]device.PersonRow{who, {ID: "word", Name: LongWord}}, SamplePeople()...)}
+	f.SignInView = device.SignInView{
+		Usage:    device.UsageShared,
+		RoomName: LongTitle,
+		People:   append([]device.PersonRow{who, {ID: "word", Name: LongWord}}, SamplePeople()...),
+	}
 	f.MeetingsView.Me = who
 	for _, list := range [][]agenda.MeetingRow{f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.Past} {
 		for i := range list {
@@ -154,8 +196,15 @@ func FakeWithManyMeetings() *Fake {
 	f.MeetingsView.Past = nil
 	f.OrganizationUnitNames = []string{"Sở Tài chính", "Sở Xây dựng", "Văn phòng Ủy ban nhân dân"}
 	for i := range 50 {
-		m := agenda.MeetingRow{ID: fmt.Sprint("o", i), Title: fmt.Sprintf("Phiên họp thường kỳ lần thứ %d", 50-i), Kind: "Phiên họp thường kỳ", Place: "Phòng họp A",
-			Phase: meeting.Closed, PhaseKey: "meetings.closed", Starts: SampleMeetingTime.AddDate(0, 0, -14*(i+1))}
+		m := agenda.MeetingRow{
+			ID:       fmt.Sprint("o", i),
+			Title:    fmt.Sprintf("Phiên họp thường kỳ lần thứ %d", 50-i),
+			Kind:     "Phiên họp thường kỳ",
+			Place:    "Phòng họp A",
+			Phase:    meeting.Closed,
+			PhaseKey: "meetings.closed",
+			Starts:   SampleMeetingTime.AddDate(0, 0, -14*(i+1)),
+		}
 		if i%5 == 2 {
 			m.Title = "Họp chuyên đề về giải phóng mặt bằng"
 			m.Kind = "Họp chuyên đề"
@@ -170,16 +219,52 @@ func FakeWithSearchResults() *Fake {
 	f := FakeWithManyMeetings()
 	line := func(i int) protocol.MeetingSummary {
 		m := f.MeetingsView.Past[i]
-		return protocol.MeetingSummary{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: string(m.Phase), Starts: m.Starts}
+		return protocol.MeetingSummary{
+			ID:     m.ID,
+			Title:  m.Title,
+			Kind:   m.Kind,
+			Place:  m.Place,
+			Phase:  string(m.Phase),
+			Starts: m.Starts,
+		}
 	}
 	page := func(n int, before, match, after string) protocol.MeetingHit {
-		return protocol.MeetingHit{In: protocol.HitInPage, Item: "i2", Number: "2", Title: "Tờ trình về dự toán ngân sách năm 2027", Document: "d1", Version: 1, Page: n, Before: before, Match: match, After: after}
+		return protocol.MeetingHit{
+			In:       protocol.HitInPage,
+			Item:     "i2",
+			Number:   "2",
+			Title:    "Tờ trình về dự toán ngân sách năm 2027",
+			Document: "d1",
+			Version:  1,
+			Page:     n,
+			Before:   before,
+			Match:    match,
+			After:    after,
+		}
 	}
 	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "đầu tư", HasMore: true, Meetings: []protocol.MeetingMatch{
 		{Meeting: line(0), Pages: 14, Hits: []protocol.MeetingHit{
-			{In: protocol.HitInConclusion, Item: "i2", Number: "2", Title: "Dự toán", Before: "Thống nhất kế hoạch", Match: "đầu tư", After: "công trung hạn; giao Sở Tài chính hoàn thiện tờ trình."},
-			page(6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng"), page(11, "…theo Luật", "Đầu tư", "công")}},
-		{Meeting: line(2), Hits: []protocol.MeetingHit{{In: protocol.HitInItem, Item: "i1", Number: "1", Title: "Dự án đầu tư khu dân cư", Before: "Dự án", Match: "đầu tư", After: "khu dân cư"}}},
+			{
+				In:     protocol.HitInConclusion,
+				Item:   "i2",
+				Number: "2",
+				Title:  "Dự toán",
+				Before: "Thống nhất kế hoạch",
+				Match:  "đầu tư",
+				After:  "công trung hạn; giao Sở Tài chính hoàn thiện tờ trình.",
+			},
+			page(6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng"),
+			page(11, "…theo Luật", "Đầu tư", "công"),
+		}},
+		{Meeting: line(2), Hits: []protocol.MeetingHit{{
+			In:     protocol.HitInItem,
+			Item:   "i1",
+			Number: "1",
+			Title:  "Dự án đầu tư khu dân cư",
+			Before: "Dự án",
+			Match:  "đầu tư",
+			After:  "khu dân cư",
+		}}},
 	}}
 	return f
 }
@@ -192,9 +277,32 @@ func FakeWithSecretaryTakingMinutes() *Fake {
 	f.MeetingView.IsChair = false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
 	f.MinutesView = minutes.View{CanTakeNotes: true, Target: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.NoteRow{
-		{ID: "d", Item: "i2", ItemNumber: "2", At: at(40), Speaker: "Trần Thị An", Text: "Đề nghị rà soát danh mục dự án chậm tiến độ trước ngày 10/12"},
-		{ID: "c", Item: "i2", ItemNumber: "2", At: at(38), Speaker: "Trần Thị An", Text: "Thống nhất tổng mức đầu tư", Edited: true},
-		{ID: "b", Item: "i2", ItemNumber: "2", At: at(33), Speaker: "Lê Quốc Bình", AuthorName: "Vũ Thu Hà", Text: "Giải trình: vướng mặt bằng tại 3 dự án giao thông, đã có văn bản gửi các xã, phường"},
+		{
+			ID:         "d",
+			Item:       "i2",
+			ItemNumber: "2",
+			At:         at(40),
+			Speaker:    "Trần Thị An",
+			Text:       "Đề nghị rà soát danh mục dự án chậm tiến độ trước ngày 10/12",
+		},
+		{
+			ID:         "c",
+			Item:       "i2",
+			ItemNumber: "2",
+			At:         at(38),
+			Speaker:    "Trần Thị An",
+			Text:       "Thống nhất tổng mức đầu tư",
+			Edited:     true,
+		},
+		{
+			ID:         "b",
+			Item:       "i2",
+			ItemNumber: "2",
+			At:         at(33),
+			Speaker:    "Lê Quốc Bình",
+			AuthorName: "Vũ Thu Hà",
+			Text:       "Giải trình: vướng mặt bằng tại 3 dự án giao thông, đã có văn bản gửi các xã, phường",
+		},
 		{ID: "a", Item: "i1", ItemNumber: "1", At: at(12), Text: "Phát tài liệu bổ sung tại phòng họp"},
 	}}
 	return f
@@ -207,12 +315,37 @@ func FakeWithServiceCalls(asSecretary bool) *Fake {
 	f.MeetingView.IsChair = false
 	f.MeetingView.IsSecretary = asSecretary
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.RequestsView = requests.View{CanRequestAssistance: true, OwnRequests: []secretariat.ServiceRequest{{ID: "c0", Kind: secretariat.ServiceKindWater, RequestedAt: at(40), State: secretariat.ServiceRequestSeen}}}
+	f.RequestsView = requests.View{CanRequestAssistance: true, OwnRequests: []secretariat.ServiceRequest{{
+		ID:          "c0",
+		Kind:        secretariat.ServiceKindWater,
+		RequestedAt: at(40),
+		State:       secretariat.ServiceRequestSeen,
+	}}}
 	if asSecretary {
-		f.RequestsView = requests.View{CanRequestAssistance: true, CanHandleRequests: true, CanSendAnnouncements: true, Item: "i2", OpenRequests: []requests.AssistanceRequest{
-			{ServiceRequest: secretariat.ServiceRequest{ID: "c1", Kind: secretariat.ServiceKindWater, RequestedAt: at(40)}, Requester: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, SeatNumber: 2},
-			{ServiceRequest: secretariat.ServiceRequest{ID: "c2", Kind: secretariat.ServiceKindQuestion, RequestedAt: at(41), State: secretariat.ServiceRequestSeen, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Requester: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, SeatNumber: 7},
-		}}
+		f.RequestsView = requests.View{
+			CanRequestAssistance: true,
+			CanHandleRequests:    true,
+			CanSendAnnouncements: true,
+			Item:                 "i2",
+			OpenRequests: []requests.AssistanceRequest{
+				{
+					ServiceRequest: secretariat.ServiceRequest{ID: "c1", Kind: secretariat.ServiceKindWater, RequestedAt: at(40)},
+					Requester:      device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"},
+					SeatNumber:     2,
+				},
+				{
+					ServiceRequest: secretariat.ServiceRequest{
+						ID:          "c2",
+						Kind:        secretariat.ServiceKindQuestion,
+						RequestedAt: at(41),
+						State:       secretariat.ServiceRequestSeen,
+						Text:        "Phụ lục 3 của nội dung 5 ở đâu?",
+					},
+					Requester:  device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"},
+					SeatNumber: 7,
+				},
+			},
+		}
 	}
 	return f
 }
@@ -221,19 +354,47 @@ func FakeWithServiceCalls(asSecretary bool) *Fake {
 // first hits are on the current page.
 func SampleSearchResults() reader.SearchView {
 	hit := func(doc meeting.DocumentID, hash string, page int, before, match, after string, y float64) reader.SearchHit {
-		return reader.SearchHit{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
-			TextBefore: before, MatchedText: match, TextAfter: after, LineRectangles: [][4]float64{{230, y, 300, y + 14}}}
+		return reader.SearchHit{
+			Position:       agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}},
+			Hash:           hash,
+			TextBefore:     before,
+			MatchedText:    match,
+			TextAfter:      after,
+			LineRectangles: [][4]float64{{230, y, 300, y + 14}},
+		}
 	}
-	return reader.SearchView{Phrase: "đầu tư", HitCount: 4,
+	return reader.SearchView{
+		Phrase:   "đầu tư",
+		HitCount: 4,
 		Groups: []reader.DocumentSearchHits{
-			{Item: "i2", ItemNumber: "2", Document: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Hash: "h1", Hits: []reader.SearchHit{
-				hit("d1", "h1", 6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng, trong đó", 205),
-				hit("d1", "h1", 6, "chi", "đầu tư", "xây dựng cơ bản", 380),
-				hit("d1", "h1", 11, "…theo Luật", "Đầu tư", "công ngày 29 tháng 11 năm 2024 và các văn bản hướng dẫn thi hành", 90)}},
+			{
+				Item:       "i2",
+				ItemNumber: "2",
+				Document:   "d1",
+				Title:      "Tờ trình về dự toán ngân sách năm 2027",
+				Hash:       "h1",
+				Hits: []reader.SearchHit{
+					hit(
+						"d1", "h1", 6, "Tổng mức", "đầu tư",
+						"công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng, trong đó", 205,
+					),
+					hit("d1", "h1", 6, "chi", "đầu tư", "xây dựng cơ bản", 380),
+					hit("d1", "h1", 11, "…theo Luật", "Đầu tư", "công ngày 29 tháng 11 năm 2024 và các văn bản hướng dẫn thi hành", 90)},
+			},
 			{Item: "i2", ItemNumber: "2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Hash: "h2", Hits: []reader.SearchHit{
 				hit("d2", "h2", 3, "I. Chi", "đầu tư", "phát triển", 120)}},
 		},
-		UnsearchableDocuments: []reader.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", AllPagesAreScans: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", ScannedPageCount: 2}},
+		UnsearchableDocuments: []reader.UnsearchableDocument{{
+			Item:             "i2",
+			Document:         "d3",
+			Title:            "Công văn 412/STC-NS",
+			AllPagesAreScans: true,
+		}, {
+			Item:             "i2",
+			Document:         "d2",
+			Title:            "Phụ lục 1: Biểu thu, chi ngân sách",
+			ScannedPageCount: 2,
+		}},
 	}
 }
 
@@ -279,10 +440,40 @@ func FakeWithSubmissions() *Fake {
 	f.MeetingsView.CanCreate = false
 	starts := SampleMeetingTime.AddDate(0, 0, 28)
 	f.Submissions = []desk.SubmissionDueRow{
-		{Overdue: true, SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i4", Title: "Đề án chuyển đổi số giai đoạn 2027 - 2030", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
-			Due: "2026-12-16", Awaited: true, Reminded: SampleMeetingTime, Submissions: []protocol.Submission{{ID: "h1", Hash: "s1", Name: "Đề án.docx", Pages: 31, At: SampleMeetingTime, State: "returned", Text: "Thiếu phụ lục 2"}}}},
-		{SubmissionRequest: protocol.SubmissionRequest{Meeting: "x", Item: "i5", Title: "Kế hoạch đầu tư công năm 2027", MeetingTitle: "Phiên họp thường kỳ tháng 12", Starts: starts,
-			Due: "2026-12-17", Submissions: []protocol.Submission{{ID: "h2", Name: "Tờ trình 112.docx", Pages: 12, At: SampleMeetingTime}, {ID: "h3", Name: "Phụ lục 1.xlsx", Pages: 4, At: SampleMeetingTime, State: "accepted"}}}},
+		{Overdue: true, SubmissionRequest: protocol.SubmissionRequest{
+			Meeting:      "x",
+			Item:         "i4",
+			Title:        "Đề án chuyển đổi số giai đoạn 2027 - 2030",
+			MeetingTitle: "Phiên họp thường kỳ tháng 12",
+			Starts:       starts,
+			Due:          "2026-12-16",
+			Awaited:      true,
+			Reminded:     SampleMeetingTime,
+			Submissions: []protocol.Submission{{
+				ID:    "h1",
+				Hash:  "s1",
+				Name:  "Đề án.docx",
+				Pages: 31,
+				At:    SampleMeetingTime,
+				State: "returned",
+				Text:  "Thiếu phụ lục 2",
+			}},
+		}},
+		{SubmissionRequest: protocol.SubmissionRequest{
+			Meeting:      "x",
+			Item:         "i5",
+			Title:        "Kế hoạch đầu tư công năm 2027",
+			MeetingTitle: "Phiên họp thường kỳ tháng 12",
+			Starts:       starts,
+			Due:          "2026-12-17",
+			Submissions: []protocol.Submission{{ID: "h2", Name: "Tờ trình 112.docx", Pages: 12, At: SampleMeetingTime}, {
+				ID:    "h3",
+				Name:  "Phụ lục 1.xlsx",
+				Pages: 4,
+				At:    SampleMeetingTime,
+				State: "accepted",
+			}},
+		}},
 	}
 	return f
 }
@@ -300,9 +491,21 @@ func SampleReadingList() (updates []agenda.ReadingListEntry, list agenda.Reading
 	fresh := two[1]
 	fresh.LastReadPage = 0
 	e := func(m, title, number string, at time.Time) agenda.ReadingListEntry {
-		return agenda.ReadingListEntry{MeetingID: m, MeetingTitle: title, Starts: at, Item: "i2", ItemNumber: number, ItemTitle: "Dự toán ngân sách nhà nước năm 2027"}
+		return agenda.ReadingListEntry{
+			MeetingID:    m,
+			MeetingTitle: title,
+			Starts:       at,
+			Item:         "i2",
+			ItemNumber:   number,
+			ItemTitle:    "Dự toán ngân sách nhà nước năm 2027",
+		}
 	}
-	of := func(e agenda.ReadingListEntry, k agenda.UpdateKind, d agenda.DocumentRow, duty agenda.ItemResponsibility) agenda.ReadingListEntry {
+	of := func(
+		e agenda.ReadingListEntry,
+		k agenda.UpdateKind,
+		d agenda.DocumentRow,
+		duty agenda.ItemResponsibility,
+	) agenda.ReadingListEntry {
 		e.Kind = k
 		e.Document = d
 		e.UserResponsibility = duty
@@ -313,13 +516,22 @@ func SampleReadingList() (updates []agenda.ReadingListEntry, list agenda.Reading
 	moved := of(later, agenda.UpdateKindSchedule, agenda.DocumentRow{}, "")
 	moved.Item = ""
 	moved.ItemNumber = ""
-	updates = []agenda.ReadingListEntry{of(now, agenda.UpdateKindVersion, renewed, ""), of(now, agenda.UpdateKindDocument, fresh, ""), of(later, agenda.UpdateKindItem, agenda.DocumentRow{}, ""), moved}
+	updates = []agenda.ReadingListEntry{
+		of(now, agenda.UpdateKindVersion, renewed, ""),
+		of(now, agenda.UpdateKindDocument, fresh, ""),
+		of(later, agenda.UpdateKindItem, agenda.DocumentRow{}, ""),
+		moved,
+	}
 	started := of(now, "", fresh, "")
 	started.Document.LastReadPage = 4
 	started.NotedPages = 2
 	return updates, agenda.ReadingListView{
 		Started: []agenda.ReadingListEntry{started},
-		PriorityDocuments: []agenda.ReadingListEntry{of(now, "", fresh, agenda.ResponsibilityToVote), of(now, "", renewed, agenda.ResponsibilityToReport),
-			of(later, "", fresh, agenda.ResponsibilityToDecide), of(later, "", fresh, agenda.ResponsibilityToVote)},
+		PriorityDocuments: []agenda.ReadingListEntry{
+			of(now, "", fresh, agenda.ResponsibilityToVote),
+			of(now, "", renewed, agenda.ResponsibilityToReport),
+			of(later, "", fresh, agenda.ResponsibilityToDecide),
+			of(later, "", fresh, agenda.ResponsibilityToVote),
+		},
 	}
 }

@@ -15,8 +15,17 @@ import (
 
 // SampleWaiting returns a sitting in which every kind of thing waits for the chair. Each kind has a different count.
 func SampleWaiting() agenda.WaitingForChair {
-	return agenda.WaitingForChair{Meeting: "m", ItemNumber: "2", RequestsToSpeak: 4, NextSpeaker: "Phạm Thị Ngọc Ánh", Questions: 3, PresenterRequests: 2,
-		VoteOpen: true, VotedCount: 12, VoterCount: 19}
+	return agenda.WaitingForChair{
+		Meeting:           "m",
+		ItemNumber:        "2",
+		RequestsToSpeak:   4,
+		NextSpeaker:       "Phạm Thị Ngọc Ánh",
+		Questions:         3,
+		PresenterRequests: 2,
+		VoteOpen:          true,
+		VotedCount:        12,
+		VoterCount:        19,
+	}
 }
 
 // AssertWaitingIsVisible checks that the canvas shows, without scrolling, the counts of SampleWaiting and of one

@@ -76,8 +76,12 @@ func rosterEntries(before roster.State, event roster.Event) []audit.Entry {
 		if e.Revoked {
 			action = protocol.AuditCertificateUnbound
 		}
-		return []audit.Entry{{Action: action, Object: string(e.Person) + string(e.Unit),
-			Title: before.People[e.Person].Name + before.Org.Units[e.Unit].Name, Detail: e.Fingerprint + " " + e.Subject}}
+		return []audit.Entry{{
+			Action: action,
+			Object: string(e.Person) + string(e.Unit),
+			Title:  before.People[e.Person].Name + before.Org.Units[e.Unit].Name,
+			Detail: e.Fingerprint + " " + e.Subject,
+		}}
 	case roster.OrgChanged:
 		return append(unitAdminEntries(before, roster.Apply(before, e), e), setting)
 	}
@@ -120,7 +124,12 @@ func unitAdminEntries(before, after roster.State, e roster.OrgChanged) (out []au
 				if granted {
 					unit = now
 				}
-				out = append(out, audit.Entry{Action: rightAction(granted), Object: string(person), Title: after.People[person].Name + " · " + unit.Name, Detail: "unit_admin"})
+				out = append(out, audit.Entry{
+					Action: rightAction(granted),
+					Object: string(person),
+					Title:  after.People[person].Name + " · " + unit.Name,
+					Detail: "unit_admin",
+				})
 			}
 		}
 	}
@@ -151,16 +160,31 @@ func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audi
 		if p.Member {
 			roles = append(roles, "voting_member")
 		}
-		return audit.Entry{Action: protocol.AuditParticipantSet, Object: string(p.Person), Title: p.Name + " · " + s.Title, Detail: strings.Join(roles, " ")}, true
+		return audit.Entry{
+			Action: protocol.AuditParticipantSet,
+			Object: string(p.Person),
+			Title:  p.Name + " · " + s.Title,
+			Detail: strings.Join(roles, " "),
+		}, true
 	case meeting.ParticipantRemoved:
-		return audit.Entry{Action: protocol.AuditParticipantRemoved, Object: string(e.Person), Title: r.Log.NameOf(string(e.Person)) + " · " + s.Title}, true
+		return audit.Entry{
+			Action: protocol.AuditParticipantRemoved,
+			Object: string(e.Person),
+			Title:  r.Log.NameOf(string(e.Person)) + " · " + s.Title,
+		}, true
 	case meeting.ItemAdded:
 		return r.audienceEntry(s, e.ID, e.Restricted, e.Audience), e.Restricted || len(e.Audience) > 0
 	case meeting.AudienceSet:
 		return r.audienceEntry(s, e.ID, e.Restricted, e.Audience), true
 	case meeting.MeetingPublished, meeting.ChairPassed, meeting.ActingAllowed, meeting.ActingTaken, meeting.DocumentHandlingSet:
 		data, _ := json.Marshal(e) // the event log has encoded it already
-		return audit.Entry{Action: protocol.AuditSettingChanged, Category: protocol.AuditRights, Object: e.Kind(), Title: s.Title, Detail: string(data)}, true
+		return audit.Entry{
+			Action:   protocol.AuditSettingChanged,
+			Category: protocol.AuditRights,
+			Object:   e.Kind(),
+			Title:    s.Title,
+			Detail:   string(data),
+		}, true
 	case meeting.DocumentAttached:
 		return audit.Entry{Action: protocol.AuditAttached, Object: e.Hash, Title: e.Name, Detail: s.Title}, true
 	case meeting.DocumentReplaced:
@@ -179,8 +203,12 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 	step := func(action string, t official.Target, hash string, roles ...string) audit.Entry {
 		v := meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: t.Type, Item: event.Item, Key: t.Key}}
 		v.Version, _ = s.OfficialDocument(v.Ref).Version(t.Version)
-		return audit.Entry{Action: action, Object: cmp.Or(hash, v.LatestFile().Hash), Title: s.OfficialTitle(v) + " · " + s.Title,
-			Detail: strings.Join(roles, " ")}
+		return audit.Entry{
+			Action: action,
+			Object: cmp.Or(hash, v.LatestFile().Hash),
+			Title:  s.OfficialTitle(v) + " · " + s.Title,
+			Detail: strings.Join(roles, " "),
+		}
 	}
 	switch e := event.Body.(type) {
 	case official.VersionApproved:
@@ -198,11 +226,18 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 	case official.VersionIssued:
 		return step(protocol.AuditIssued, e.Target, e.Hash)
 	case meeting.ConclusionApproved:
-		return audit.Entry{Action: protocol.AuditApproved, Object: string(event.Item),
-			Title: "Kết luận nội dung " + s.ItemNumber(event.Item) + " · " + s.Title}
+		return audit.Entry{
+			Action: protocol.AuditApproved,
+			Object: string(event.Item),
+			Title:  "Kết luận nội dung " + s.ItemNumber(event.Item) + " · " + s.Title,
+		}
 	case meeting.AttendanceCorrected:
-		return audit.Entry{Action: protocol.AuditAttendanceCorrected, Object: string(e.Person),
-			Title: r.Log.NameOf(string(e.Person)) + " · " + s.Title, Detail: string(e.As)}
+		return audit.Entry{
+			Action: protocol.AuditAttendanceCorrected,
+			Object: string(e.Person),
+			Title:  r.Log.NameOf(string(e.Person)) + " · " + s.Title,
+			Detail: string(e.As),
+		}
 	}
 	return audit.Entry{}
 }

@@ -172,7 +172,8 @@ func Format(r protocol.AuditRecord, host, roomID string) string {
 		priority = priorityWarning
 	}
 	var out strings.Builder
-	fmt.Fprintf(&out, "<%d>1 %s %s phonghop - %s - id=%d", priority, r.At.UTC().Format("2006-01-02T15:04:05.000Z"), headerField(host, 255), headerField(r.What, 32), r.ID)
+	fmt.Fprintf(&out, "<%d>1 %s %s phonghop - %s - id=%d",
+		priority, r.At.UTC().Format("2006-01-02T15:04:05.000Z"), headerField(host, 255), headerField(r.What, 32), r.ID)
 	add := func(key, value string) {
 		if value != "" {
 			out.WriteString(" " + key + "=" + strconv.QuoteToASCII(value))

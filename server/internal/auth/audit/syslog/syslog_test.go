@@ -22,7 +22,13 @@ import (
 )
 
 func newForwarder(t *testing.T, config syslog.Config) *syslog.Forwarder {
-	return &syslog.Forwarder{Config: config, Log: audit.New(sqlitetest.New(t).AuditLog(), time.Now), KV: sqlitetest.New(t).KVStore(), RoomID: "room-1", Logger: slog.New(slog.DiscardHandler)}
+	return &syslog.Forwarder{
+		Config: config,
+		Log:    audit.New(sqlitetest.New(t).AuditLog(), time.Now),
+		KV:     sqlitetest.New(t).KVStore(),
+		RoomID: "room-1",
+		Logger: slog.New(slog.DiscardHandler),
+	}
 }
 
 // receiver is an in-memory syslog server that keeps the IDs of the records it gets.
@@ -93,8 +99,17 @@ func TestForwardingContinuesAfterAnOutage(t *testing.T) {
 
 func TestFormatOmitsTitlesAndEscapesValues(t *testing.T) {
 	r := protocol.AuditRecord{
-		ID: 7, At: time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC), What: protocol.AuditOpened, Category: protocol.AuditDocuments, Person: "p1", Address: "10.0.0.9",
-		Device: protocol.Device{ID: "a\" x=\n1"}, Object: "9f86", Title: "title", Detail: "detail", Hash: "6030",
+		ID:       7,
+		At:       time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC),
+		What:     protocol.AuditOpened,
+		Category: protocol.AuditDocuments,
+		Person:   "p1",
+		Address:  "10.0.0.9",
+		Device:   protocol.Device{ID: "a\" x=\n1"},
+		Object:   "9f86",
+		Title:    "title",
+		Detail:   "detail",
+		Hash:     "6030",
 	}
 	want := `<110>1 2026-03-05T12:00:00.000Z myhost phonghop - opened - id=7 room="r" action="opened" category="document" account="p1" src="10.0.0.9" device="a\" x=\n1" object="9f86" hash="6030"`
 	if got := syslog.Format(r, "my host", "r"); got != want {

@@ -74,7 +74,11 @@ func TestLabelIsInEveryPartOfThePageAndFaint(t *testing.T) {
 	for name, c := range map[string]struct {
 		data       []byte
 		background int
-	}{"white": {plainPNG(t, image.Pt(800, 1132), 15), 255}, "black": {plainPNG(t, image.Pt(800, 1132), 0), 0}, "JPEG slide": {photo.Bytes(), 0}} {
+	}{
+		"white":      {plainPNG(t, image.Pt(800, 1132), 15), 255},
+		"black":      {plainPNG(t, image.Pt(800, 1132), 0), 0},
+		"JPEG slide": {photo.Bytes(), 0},
+	} {
 		img := apply(t, sampleMark, c.data, image.Point{}, image.Point{})
 		cell := img.Bounds().Size().Div(3)
 		for i := range 9 {
@@ -126,13 +130,18 @@ func TestOnlySecretsHaveTheRedMark(t *testing.T) {
 func TestPDFHasThePageSizesAndNoText(t *testing.T) {
 	prereq.RequirePrograms(t, "pdfinfo", "pdffonts")
 	var pdf bytes.Buffer
-	err := sampleMark.WritePDF(&pdf, []document.Size{{W: 595, H: 842}, {W: 720, H: 405}}, func(int) ([]byte, error) { return plainPNG(t, image.Pt(200, 283), 15), nil })
+	err := sampleMark.WritePDF(&pdf, []document.Size{{W: 595, H: 842}, {W: 720, H: 405}}, func(int) ([]byte, error) {
+		return plainPNG(t, image.Pt(200, 283), 15), nil
+	})
 	path := filepath.Join(t.TempDir(), "copy.pdf")
 	if err != nil || os.WriteFile(path, pdf.Bytes(), 0o600) != nil {
 		t.Fatal(err)
 	}
 	info, err := exec.CommandContext(t.Context(), "pdfinfo", "-l", "2", path).CombinedOutput()
-	if err != nil || !strings.Contains(string(info), "595 x 842") || !strings.Contains(string(info), "720 x 405") || strings.Contains(string(info), "Error") {
+	if err != nil ||
+		!strings.Contains(string(info), "595 x 842") ||
+		!strings.Contains(string(info), "720 x 405") ||
+		strings.Contains(string(info), "Error") {
 		t.Errorf("pdfinfo: %v\n%s", err, info)
 	}
 	fonts, err := exec.CommandContext(t.Context(), "pdffonts", path).CombinedOutput()

@@ -48,7 +48,10 @@ func (d *Document) FitPage() {
 		height = width * a4Short / a4Long
 	}
 	style := &html.Node{Type: html.ElementNode, Data: "style"}
-	style.AppendChild(&html.Node{Type: html.TextNode, Data: fmt.Sprintf("@page{size:%.1fpt %.1fpt;margin:%.1fpt}", width, height, pageMargin)})
+	style.AppendChild(&html.Node{
+		Type: html.TextNode,
+		Data: fmt.Sprintf("@page{size:%.1fpt %.1fpt;margin:%.1fpt}", width, height, pageMargin),
+	})
 	d.head.AppendChild(style)
 }
 

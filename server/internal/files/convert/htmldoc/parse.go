@@ -104,7 +104,11 @@ func (d *Document) normalize(images map[string]string) {
 			}
 		}
 	}
-	meta := &html.Node{Type: html.ElementNode, Data: "meta", Attr: []html.Attribute{{Key: "http-equiv", Val: "Content-Type"}, {Key: "content", Val: "text/html; charset=utf-8"}}}
+	meta := &html.Node{
+		Type: html.ElementNode,
+		Data: "meta",
+		Attr: []html.Attribute{{Key: "http-equiv", Val: "Content-Type"}, {Key: "content", Val: "text/html; charset=utf-8"}},
+	}
 	d.head.InsertBefore(meta, d.head.FirstChild) // the parser always creates a head
 }
 

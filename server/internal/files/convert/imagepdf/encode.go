@@ -146,7 +146,8 @@ func encodeIndexed(i image.Image) (pdfImage, bool) {
 	if err != nil || z.Close() != nil || out.Len() > size.X*size.Y/8+1_000 {
 		return pdfImage{}, false
 	}
-	dict := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent %d /Filter /FlateDecode", len(colors)/3-1, colors, bits)
+	dict := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent %d /Filter /FlateDecode",
+		len(colors)/3-1, colors, bits)
 	return pdfImage{size.X, size.Y, dict, out.Bytes()}, true
 }
 

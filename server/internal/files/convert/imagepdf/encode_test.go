@@ -25,9 +25,21 @@ func TestEncodeImage(t *testing.T) {
 		maxBytes int
 		dict     string
 	}{
-		"a scan of two colours":  {textScan, nil, 1654, 60_000, "/ColorSpace [/Indexed /DeviceRGB 1 <000000ffffff>] /BitsPerComponent 1 /Filter /FlateDecode"},
+		"a scan of two colours": {
+			textScan,
+			nil,
+			1654,
+			60_000,
+			"/ColorSpace [/Indexed /DeviceRGB 1 <000000ffffff>] /BitsPerComponent 1 /Filter /FlateDecode",
+		},
 		"a photo of many pixels": {noisy, nil, 3650, 600_000, "/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode"},
-		"small JPEG":             {image.NewYCbCr(image.Rect(0, 0, 2000, 10), image.YCbCrSubsampleRatio420), []byte("as it is"), 2000, 8, "/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode"},
+		"small JPEG": {
+			image.NewYCbCr(image.Rect(0, 0, 2000, 10), image.YCbCrSubsampleRatio420),
+			[]byte("as it is"),
+			2000,
+			8,
+			"/ColorSpace /DeviceRGB /BitsPerComponent 8 /Filter /DCTDecode",
+		},
 	} {
 		p, err := encodeImage(sourceImage{image: c.image, jpegData: c.source})
 		if err != nil || p.width != c.width || len(p.data) > c.maxBytes || p.extraDictEntries != c.dict {

@@ -80,7 +80,8 @@ func invisibleText(font *pdffont.Subset, page document.Size, lines []document.Li
 			glyphs, width := font.Encode(word)
 			space, _ := font.Encode(" ")
 			if box := w.Box; width > 0 && box.W >= 0.1 && box.H >= 0.1 {
-				fmt.Fprintf(&b, "%.3f 0 0 %.2f %.2f %.2f Tm <%s%s> Tj\n", float64(box.W)/width, box.H, box.X, page.H-box.Y-(1-descent)*box.H, glyphs, space)
+				fmt.Fprintf(&b, "%.3f 0 0 %.2f %.2f %.2f Tm <%s%s> Tj\n",
+					float64(box.W)/width, box.H, box.X, page.H-box.Y-(1-descent)*box.H, glyphs, space)
 			}
 		}
 	}

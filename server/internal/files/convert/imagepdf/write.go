@@ -90,7 +90,14 @@ func fillingMatrix(size document.Size) string {
 // writePage writes a page of a size in points, on which matrix places the image. The operators in text follow it.
 func (w *pdfWriter) writePage(p pdfImage, page [2]float64, matrix, text string) error {
 	imageObject := w.beginObject()
-	w.print("<</Type /XObject /Subtype /Image /Width %d /Height %d %s /Length %d>>\nstream\n%s\nendstream\nendobj\n", p.width, p.height, p.extraDictEntries, len(p.data), p.data)
+	w.print(
+		"<</Type /XObject /Subtype /Image /Width %d /Height %d %s /Length %d>>\nstream\n%s\nendstream\nendobj\n",
+		p.width,
+		p.height,
+		p.extraDictEntries,
+		len(p.data),
+		p.data,
+	)
 	content := fmt.Sprintf("q %s cm /P Do Q%s", matrix, text)
 	contentObject := w.beginObject()
 	w.print("<</Length %d>>\nstream\n%s\nendstream\nendobj\n", len(content), content)
@@ -164,6 +171,11 @@ func (w *pdfWriter) close() error {
 	for _, at := range w.objectOffsets {
 		w.print("%010d 00000 n \n", at)
 	}
-	w.print("trailer\n<</Size %d /Root 1 0 R /ID [<%x> <%[2]x>]>>\nstartxref\n%d\n%%%%EOF\n", len(w.objectOffsets)+1, w.contentSum.Sum(nil)[:16], xrefOffset)
+	w.print(
+		"trailer\n<</Size %d /Root 1 0 R /ID [<%x> <%[2]x>]>>\nstartxref\n%d\n%%%%EOF\n",
+		len(w.objectOffsets)+1,
+		w.contentSum.Sum(nil)[:16],
+		xrefOffset,
+	)
 	return w.err
 }

@@ -32,7 +32,10 @@ func fitColumnWidths(file string) map[string]map[int]float64 {
 			continue
 		}
 		data, err := readZipFile(f)
-		if err != nil || bytes.Contains(data, []byte("cols>")) || bytes.Contains(data, []byte("cols/>")) || bytes.Contains(data, []byte("defaultColWidth")) {
+		if err != nil ||
+			bytes.Contains(data, []byte("cols>")) ||
+			bytes.Contains(data, []byte("cols/>")) ||
+			bytes.Contains(data, []byte("defaultColWidth")) {
 			continue
 		}
 		if r == nil {
@@ -62,7 +65,8 @@ func (r *workbookTextReader) fitColumns(part string, recalculate bool) map[int]f
 		if isNumber && recalculate && c.value == "0" {
 			width = resultWidth
 		}
-		if width > max(widths[c.column], defaultColumnWidth) && !slices.ContainsFunc(merged, func(m cellRange) bool { return m.contains(c.column, c.row) }) {
+		if width > max(widths[c.column], defaultColumnWidth) &&
+			!slices.ContainsFunc(merged, func(m cellRange) bool { return m.contains(c.column, c.row) }) {
 			widths[c.column] = min(width, maxFittedWidth)
 		}
 	}

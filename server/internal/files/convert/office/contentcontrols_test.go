@@ -41,7 +41,11 @@ func TestContentControlsAreReplacedByTheirContent(t *testing.T) {
 		{"bound list", controlXML("<w:dataBinding/>"+feeListXML, "<w:r/>"), "<w:r/>"},
 		{"bound lines", controlXML("<w:dataBinding/><w:text/>", "<w:r><w:br/></w:r>"), "<w:r><w:br/></w:r>"},
 		{"without content", "<w:sdt><w:sdtPr><w:comboBox/></w:sdtPr></w:sdt><w:p/>", "<w:p/>"},
-		{"own namespace", `<a>` + strings.Replace(list("<x:r/>"), "<w:sdt>", `<w:sdt xmlns:x="y">`, 1) + "</a>", `<a xmlns:x="y"><x:r/></a>`},
+		{
+			"own namespace",
+			`<a>` + strings.Replace(list("<x:r/>"), "<w:sdt>", `<w:sdt xmlns:x="y">`, 1) + "</a>",
+			`<a xmlns:x="y"><x:r/></a>`,
+		},
 	} {
 		got := string(unwrapContentControls([]byte(c.from)))
 		if got != c.want {
@@ -74,7 +78,9 @@ func formSamples(t *testing.T) []officeSample {
 	number := paragraph(plainTextRunXML("Số ") + controlXML("<w:text/>", plainTextRunXML("12")))
 	placeholder := `<w:showingPlcHdr/><w:comboBox><w:listItem w:value="Choose an item."/></w:comboBox>`
 	listCell := "<w:tr>" + controlXML(placeholder, cell("Chọn loại xe")) + cell("30.000") + "</w:tr>"
-	webHidden := paragraph(plainTextRunXML("Xã ") + `<w:r><w:rPr><w:webHidden/></w:rPr><w:t>không</w:t></w:r>` + plainTextRunXML(" thu phí"))
+	webHidden := paragraph(
+		plainTextRunXML("Xã ") + `<w:r><w:rPr><w:webHidden/></w:rPr><w:t>không</w:t></w:r>` + plainTextRunXML(" thu phí"),
+	)
 
 	item := paragraph(`<w:pPr><w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr></w:pPr>` + plainTextRunXML("Phạm vi"))
 	numbering := `<w:abstractNum w:abstractNumId="0"><w:lvl w:ilvl="0"><w:start w:val="41"/><w:numFmt w:val="decimal"/>` +
@@ -103,13 +109,20 @@ func formSamples(t *testing.T) []officeSample {
 	return []officeSample{
 		separated("a break in an inline control", paragraph(plainTextRunXML("Nơi: ")+controlXML(multiLine, lines))),
 		separated("a break in a paragraph control", controlXML(multiLine, paragraph(lines))),
-		separated("a break in a cell control", table("<w:tr>"+cell("Phí")+controlXML(multiLine, "<w:tc>"+paragraph(lines)+"</w:tc>")+"</w:tr>")),
+		separated("a break in a cell control", table(
+			"<w:tr>"+cell("Phí")+controlXML(multiLine, "<w:tc>"+paragraph(lines)+"</w:tc>")+"</w:tr>",
+		)),
 		separated("a break in a rich text control", controlXML("", paragraph(lines))),
 		separated("a tab in a control", controlXML("<w:text/>", paragraph(tabbed))),
 		{name: "Word: contents and a check box", file: writeDocx(t, otherKinds), wantPages: 1, wantTexts: []string{"Phần một 7 ☒ Đồng ý"}},
 		{name: "Word: a drop-down list", file: writeDocx(t, feeFormXML()), wantPages: 1, wantTexts: []string{"Ô tô 20.000 đồng"}},
 		{name: "Word: a combo box cell", file: writeDocx(t, number+table(listCell)), wantPages: 1, wantTexts: []string{"loại xe 30.000"}},
-		{name: "Word: text that is hidden on the web", file: writeDocx(t, webHidden), wantPages: 1, wantTexts: []string{"Xã không thu phí"}},
+		{
+			name:      "Word: text that is hidden on the web",
+			file:      writeDocx(t, webHidden),
+			wantPages: 1,
+			wantTexts: []string{"Xã không thu phí"},
+		},
 		{name: "Word: generated text is no addition", file: generated, wantPages: 2, wantTexts: []string{"Điều 42.", "trang 71"}},
 	}
 }

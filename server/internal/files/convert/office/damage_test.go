@@ -61,41 +61,127 @@ func damageSamples(t *testing.T) []officeSample {
 	slideRun := func(font, text string) string {
 		return `<a:r><a:rPr><a:` + font + `/></a:rPr><a:t>` + text + `</a:t></a:r>`
 	}
-	symbols := writePptx(t, textShape(1, slideTextRunXML("x")+slideRun(`latin typeface="Symbol"`, "\uf0a3")+slideRun(`sym typeface="Symbol"`, "5 tăng \uf0b1 2 ")+slideRun(`latin typeface="Symbol"`, "a"))+
-		textShape(2, slideRun(`latin typeface=".VnTime"/><a:sym typeface="Symbol"`, "Uû ban \uf0ae x·")))
+	symbols := writePptx(
+		t,
+		textShape(
+			1,
+			slideTextRunXML("x")+slideRun(`latin typeface="Symbol"`, "\uf0a3")+
+				slideRun(`sym typeface="Symbol"`, "5 tăng \uf0b1 2 ")+slideRun(`latin typeface="Symbol"`, "a"),
+		)+
+			textShape(2, slideRun(`latin typeface=".VnTime"/><a:sym typeface="Symbol"`, "Uû ban \uf0ae x·")),
+	)
 	return []officeSample{
-		{name: "Unicode in legacy fonts", file: "testdata/unicode-in-a-legacy-font.docx", wantPages: 1, wantTexts: []string{strings.Repeat(typed, 3) + "Công tác năm 2027"}, unwantedTexts: []string{"lacks"}},
+		{
+			name:          "Unicode in legacy fonts",
+			file:          "testdata/unicode-in-a-legacy-font.docx",
+			wantPages:     1,
+			wantTexts:     []string{strings.Repeat(typed, 3) + "Công tác năm 2027"},
+			unwantedTexts: []string{"lacks"},
+		},
 		{name: "wide HTML table", file: "testdata/wide-table-as-html.xls", wantPages: 1, wantTexts: lastRow},
 		{name: "HTML table without an html element", file: "testdata/table-without-html-tag.xls", wantPages: 1, wantTexts: lastRow},
-		{name: "HTML table with fixed widths and a large font", wantPages: 1, wantTexts: []string{"1.000.000.024", "Uỷ ban"},
-			file: export(`<style>.x{font-size:16pt;font-weight:bold;font-family:Arial}</style><div><font face=".VnTime">Uû ban</font><table width=2500><tr>` + wideRow(`<td class=x width=100>`) + `</table></div>`)},
-		{name: "tab-separated table", file: export("Mã" + wideRow("\t") + "\r\n007" + wideRow("\t")), wantPages: 1, wantTexts: []string{"Mã", "007 1.000.000.000", "1.000.000.024"}},
-		{name: "Excel 2003 XML", wantPages: 1, wantTexts: []string{"Dự toán", "1.000.000.024"},
-			file: export(`<?xml version="1.0"?><?mso-application progid="Excel.Sheet"?><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet" xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet"><Worksheet ss:Name="A"><Table>` +
-				strings.Repeat(`<Column ss:Width="90"/>`, 26) + `<Row><Cell><Data ss:Type="String">Dự toán` + wideRow(`</Data></Cell><Cell><Data ss:Type="String">`) + `</Data></Cell></Row></Table></Worksheet></Workbook>`)},
-		{name: "Word 2003 XML", wantPages: 1, wantTexts: []string{"Giấy mời họp"},
-			file: export(`<?xml version="1.0" encoding="UTF-8"?><?mso-application progid="Word.Document"?><w:wordDocument xmlns:w="http://schemas.microsoft.com/office/word/2003/wordml"><w:body><w:p><w:r><w:t>Giấy mời họp</w:t></w:r></w:p></w:body></w:wordDocument>`)},
-		{name: "Word 97 form with dotted lines", file: "testdata/dotted-lines.doc", wantPages: 1, wantTexts: []string{"Họ tên người nhận:.....", "Địa chỉ liên hệ:....."}},
+		{
+			name:      "HTML table with fixed widths and a large font",
+			wantPages: 1,
+			wantTexts: []string{"1.000.000.024", "Uỷ ban"},
+			file: export(
+				`<style>.x{font-size:16pt;font-weight:bold;font-family:Arial}</style><div><font face=".VnTime">Uû ban</font><table width=2500><tr>` +
+					wideRow(`<td class=x width=100>`) + `</table></div>`,
+			),
+		},
+		{
+			name:      "tab-separated table",
+			file:      export("Mã" + wideRow("\t") + "\r\n007" + wideRow("\t")),
+			wantPages: 1,
+			wantTexts: []string{"Mã", "007 1.000.000.000", "1.000.000.024"},
+		},
+		{
+			name:      "Excel 2003 XML",
+			wantPages: 1,
+			wantTexts: []string{"Dự toán", "1.000.000.024"},
+			file: export(
+				`<?xml version="1.0"?><?mso-application progid="Excel.Sheet"?><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet" xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet"><Worksheet ss:Name="A"><Table>` +
+					strings.Repeat(`<Column ss:Width="90"/>`, 26) + `<Row><Cell><Data ss:Type="String">Dự toán` +
+					wideRow(`</Data></Cell><Cell><Data ss:Type="String">`) + `</Data></Cell></Row></Table></Worksheet></Workbook>`,
+			),
+		},
+		{
+			name:      "Word 2003 XML",
+			wantPages: 1,
+			wantTexts: []string{"Giấy mời họp"},
+			file:      export(`<?xml version="1.0" encoding="UTF-8"?><?mso-application progid="Word.Document"?><w:wordDocument xmlns:w="http://schemas.microsoft.com/office/word/2003/wordml"><w:body><w:p><w:r><w:t>Giấy mời họp</w:t></w:r></w:p></w:body></w:wordDocument>`),
+		},
+		{
+			name:      "Word 97 form with dotted lines",
+			file:      "testdata/dotted-lines.doc",
+			wantPages: 1,
+			wantTexts: []string{"Họ tên người nhận:.....", "Địa chỉ liên hệ:....."},
+		},
 		{name: "Word 97: file name", saveAs: formatDOC, file: writeDocx(t, fileNames), wantPages: 1, wantTexts: []string{"Tệp: " + name}},
-		{name: "Word: file name without stored text", wantPages: 1, wantTexts: []string{name + " và " + name},
-			file: writeDocx(t, paragraph(`<w:fldSimple w:instr="FILENAME"/>`+plainTextRunXML(" và ")+complexWordFieldXML("FILENAME", "")))},
-		{name: "Excel: file name and legacy text in the header", wantPages: 1, wantTexts: []string{name, "Biểu số 1"},
-			file: sheet(`<row r="1"><c r="A1"><v>7</v></c></row>`, `&L&9&Z&F&R&".VnTime,Bold"BiÓu sè 1`)},
-		{name: "Excel: a number wider than its column", wantPages: 1, wantTexts: []string{"###"}, wantLosses: []string{"Dự toán!A2: 123456789012,50"},
-			file: sheet(`<row r="2"><c r="A2" s="1"><v>123456789012.5</v></c><c r="B2" s="1"><v>2.675</v></c></row>`, "")},
-		{name: "Word: a table wider than the page", wantPages: 1, wantLosses: []string{"1: Tổng 950"},
-			file: writeDocx(t, `<w:tbl><w:tblPr><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="14000"/><w:gridCol w:w="2000"/></w:tblGrid><w:tr><w:tc>`+
-				paragraph(plainTextRunXML("Thu"))+`</w:tc><w:tc>`+paragraph(plainTextRunXML("Tổng 950"))+`</w:tc></w:tr></w:tbl>`+
-				paragraph(`<w:r><w:rPr><w:vanish/></w:rPr><w:t>chữ ẩn</w:t></w:r>`))},
-		{name: "Excel: an export without column widths", wantPages: 1, wantTexts: []string{"Sở Tài nguyên và Môi trường 01/01/2024 123.456.789.012,50"},
-			file: withoutColumnWidths(t, sheet(`<row r="1"><c r="A1" t="str"><v>Sở Tài nguyên và Môi trường</v></c><c r="B1" t="str"><v>01/01/2024</v></c><c r="C1" s="1"><v>123456789012.5</v></c></row>`, ""))},
+		{
+			name:      "Word: file name without stored text",
+			wantPages: 1,
+			wantTexts: []string{name + " và " + name},
+			file: writeDocx(t, paragraph(
+				`<w:fldSimple w:instr="FILENAME"/>`+plainTextRunXML(" và ")+complexWordFieldXML("FILENAME", ""),
+			)),
+		},
+		{
+			name:      "Excel: file name and legacy text in the header",
+			wantPages: 1,
+			wantTexts: []string{name, "Biểu số 1"},
+			file:      sheet(`<row r="1"><c r="A1"><v>7</v></c></row>`, `&L&9&Z&F&R&".VnTime,Bold"BiÓu sè 1`),
+		},
+		{
+			name:       "Excel: a number wider than its column",
+			wantPages:  1,
+			wantTexts:  []string{"###"},
+			wantLosses: []string{"Dự toán!A2: 123456789012,50"},
+			file:       sheet(`<row r="2"><c r="A2" s="1"><v>123456789012.5</v></c><c r="B2" s="1"><v>2.675</v></c></row>`, ""),
+		},
+		{
+			name:       "Word: a table wider than the page",
+			wantPages:  1,
+			wantLosses: []string{"1: Tổng 950"},
+			file: writeDocx(
+				t,
+				`<w:tbl><w:tblPr><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="14000"/><w:gridCol w:w="2000"/></w:tblGrid><w:tr><w:tc>`+
+					paragraph(plainTextRunXML("Thu"))+`</w:tc><w:tc>`+paragraph(plainTextRunXML("Tổng 950"))+`</w:tc></w:tr></w:tbl>`+
+					paragraph(`<w:r><w:rPr><w:vanish/></w:rPr><w:t>chữ ẩn</w:t></w:r>`),
+			),
+		},
+		{
+			name:      "Excel: an export without column widths",
+			wantPages: 1,
+			wantTexts: []string{"Sở Tài nguyên và Môi trường 01/01/2024 123.456.789.012,50"},
+			file: withoutColumnWidths(t, sheet(
+				`<row r="1"><c r="A1" t="str"><v>Sở Tài nguyên và Môi trường</v></c><c r="B1" t="str"><v>01/01/2024</v></c><c r="C1" s="1"><v>123456789012.5</v></c></row>`,
+				"",
+			)),
+		},
 		{name: "PowerPoint: the Symbol font", wantPages: 1, wantTexts: []string{"x≤5 tăng ± 2 α", "Uỷ ban → xã"}, file: symbols},
 		{name: "PowerPoint 97: the Symbol font", saveAs: ppt, wantPages: 1, wantTexts: []string{"x≤5"}, file: symbols},
-		{name: "PowerPoint: WordArt and Wingdings are no loss", wantPages: 1, wantTexts: []string{"thu"},
-			file: writePptx(t, strings.Replace(textShape(1, slideTextRunXML("Phần 01")), "<a:bodyPr/>", `<a:bodyPr><a:prstTxWarp prst="textArchUp"><a:avLst/></a:prstTxWarp></a:bodyPr>`, 1)+
-				textShape(2, slideTextRunXML("thu")+slideRun(`latin typeface="Wingdings"`, "\uf0e0")+slideTextRunXML("chi")))},
-		{name: "PowerPoint: text below the slide", wantPages: 1, wantLosses: []string{"1: Kiến nghị"},
-			file: writePptx(t, textShape(1, slideTextRunXML("Kết quả"))+textShape(9, slideTextRunXML("Kiến nghị")))},
+		{
+			name:      "PowerPoint: WordArt and Wingdings are no loss",
+			wantPages: 1,
+			wantTexts: []string{"thu"},
+			file: writePptx(
+				t,
+				strings.Replace(
+					textShape(1, slideTextRunXML("Phần 01")),
+					"<a:bodyPr/>",
+					`<a:bodyPr><a:prstTxWarp prst="textArchUp"><a:avLst/></a:prstTxWarp></a:bodyPr>`,
+					1,
+				)+
+					textShape(2, slideTextRunXML("thu")+slideRun(`latin typeface="Wingdings"`, "\uf0e0")+slideTextRunXML("chi")),
+			),
+		},
+		{
+			name:       "PowerPoint: text below the slide",
+			wantPages:  1,
+			wantLosses: []string{"1: Kiến nghị"},
+			file:       writePptx(t, textShape(1, slideTextRunXML("Kết quả"))+textShape(9, slideTextRunXML("Kiến nghị"))),
+		},
 	}
 }
 

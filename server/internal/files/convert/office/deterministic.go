@@ -61,8 +61,10 @@ func makeDeterministic(file string) error {
 
 var (
 	// profilePattern matches the compressed colour profile of a PDF/A file, and its length in the next object.
-	profilePattern = regexp.MustCompile(`(?s)^<</N 3/Length \d+ 0 R/Filter/FlateDecode>>\nstream\n(.*?)\nendstream\nendobj\n\n\d+ 0 obj\n(\d+)`)
-	offsetPattern  = regexp.MustCompile(`(?m)^\d{10} 00000 n|^\d+\n%%EOF`)
+	profilePattern = regexp.MustCompile(
+		`(?s)^<</N 3/Length \d+ 0 R/Filter/FlateDecode>>\nstream\n(.*?)\nendstream\nendobj\n\n\d+ 0 obj\n(\d+)`,
+	)
+	offsetPattern = regexp.MustCompile(`(?m)^\d{10} 00000 n|^\d+\n%%EOF`)
 )
 
 // withFixedProfileDate replaces the creation time in the colour profile that LibreOffice generates for each PDF/A file

@@ -31,9 +31,20 @@ const fontconfigTemplate = `<?xml version="1.0"?>
 // fontAliases maps a font family that a document may use to the fonts that replace it, in order of preference. They have the
 // same metrics, or nearly.
 var fontAliases = map[string][]string{
-	"Times New Roman": {"Tinos"}, "Liberation Serif": {"Tinos"}, "Times": {"Tinos"}, "serif": {"Tinos"}, "Cambria": {"Tinos"}, "Caladea": {"Tinos"},
-	"TimesNewRomanPS": {"Tinos"}, "Times-Roman": {"Tinos"}, "Arial": {"Arimo"}, "Liberation Sans": {"Arimo"}, "Helvetica": {"Arimo"},
-	"sans-serif": {"Arimo"}, "Calibri": {"Carlito", "Arimo"}, "Calibri Light": {"Carlito", "Arimo"},
+	"Times New Roman":  {"Tinos"},
+	"Liberation Serif": {"Tinos"},
+	"Times":            {"Tinos"},
+	"serif":            {"Tinos"},
+	"Cambria":          {"Tinos"},
+	"Caladea":          {"Tinos"},
+	"TimesNewRomanPS":  {"Tinos"},
+	"Times-Roman":      {"Tinos"},
+	"Arial":            {"Arimo"},
+	"Liberation Sans":  {"Arimo"},
+	"Helvetica":        {"Arimo"},
+	"sans-serif":       {"Arimo"},
+	"Calibri":          {"Carlito", "Arimo"},
+	"Calibri Light":    {"Carlito", "Arimo"},
 }
 
 // similarFonts is like fontAliases for replacements that only look alike, so the uploader is warned.
@@ -64,8 +75,14 @@ func hasMetricAlias(font string) bool {
 
 func writeFonts(dir string) error {
 	for name, data := range map[string][]byte{
-		"Tinos-Regular.ttf": fonts.TinosRegular, "Tinos-Bold.ttf": fonts.TinosBold, "Tinos-Italic.ttf": fonts.TinosItalic, "Tinos-BoldItalic.ttf": fonts.TinosBoldItalic,
-		"Arimo-Regular.ttf": fonts.ArimoRegular, "Arimo-Bold.ttf": fonts.ArimoBold, "Arimo-Italic.ttf": fonts.ArimoItalic, "Arimo-BoldItalic.ttf": fonts.ArimoBoldItalic,
+		"Tinos-Regular.ttf":    fonts.TinosRegular,
+		"Tinos-Bold.ttf":       fonts.TinosBold,
+		"Tinos-Italic.ttf":     fonts.TinosItalic,
+		"Tinos-BoldItalic.ttf": fonts.TinosBoldItalic,
+		"Arimo-Regular.ttf":    fonts.ArimoRegular,
+		"Arimo-Bold.ttf":       fonts.ArimoBold,
+		"Arimo-Italic.ttf":     fonts.ArimoItalic,
+		"Arimo-BoldItalic.ttf": fonts.ArimoBoldItalic,
 	} {
 		if err := writeFile(filepath.Join(dir, name), data); err != nil {
 			return err
@@ -80,12 +97,16 @@ func writeFonts(dir string) error {
 	for _, family := range slices.Sorted(maps.Keys(similarFonts)) {
 		rules.WriteString(aliasRule(family, "", similarFonts[family]))
 	}
-	return writeFile(filepath.Join(dir, "fonts.conf"), fmt.Appendf(nil, fontconfigTemplate, escapeXML(dir), escapeXML(filepath.Join(dir, "cache")), &rules))
+	return writeFile(
+		filepath.Join(dir, "fonts.conf"),
+		fmt.Appendf(nil, fontconfigTemplate, escapeXML(dir), escapeXML(filepath.Join(dir, "cache")), &rules),
+	)
 }
 
 // aliasRule returns the fontconfig rule for one name. A face that is bold or italic by its name stays so.
 func aliasRule(family, suffix string, replacements []string) string {
-	edits := `<edit name="family" mode="append" binding="same"><string>` + strings.Join(replacements, "</string><string>") + "</string></edit>"
+	edits := `<edit name="family" mode="append" binding="same"><string>` +
+		strings.Join(replacements, "</string><string>") + "</string></edit>"
 	if strings.Contains(suffix, "Bold") {
 		edits += `<edit name="weight" mode="assign"><const>bold</const></edit>`
 	}

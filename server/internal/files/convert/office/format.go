@@ -60,9 +60,34 @@ var ooxmlContentTypes = []struct {
 	format fileFormat
 	types  []string
 }{
-	{docx, []string{"wordprocessingml.document.main+xml", "wordprocessingml.template.main+xml", "ms-word.document.macroEnabled.main+xml", "ms-word.template.macroEnabledTemplate.main+xml"}},
-	{xlsx, []string{"spreadsheetml.sheet.main+xml", "spreadsheetml.template.main+xml", "ms-excel.sheet.macroEnabled.main+xml", "ms-excel.template.macroEnabled.main+xml"}},
-	{pptx, []string{"presentationml.presentation.main+xml", "presentationml.slideshow.main+xml", "presentationml.template.main+xml", "ms-powerpoint.presentation.macroEnabled.main+xml", "ms-powerpoint.slideshow.macroEnabled.main+xml"}},
+	{
+		docx,
+		[]string{
+			"wordprocessingml.document.main+xml",
+			"wordprocessingml.template.main+xml",
+			"ms-word.document.macroEnabled.main+xml",
+			"ms-word.template.macroEnabledTemplate.main+xml",
+		},
+	},
+	{
+		xlsx,
+		[]string{
+			"spreadsheetml.sheet.main+xml",
+			"spreadsheetml.template.main+xml",
+			"ms-excel.sheet.macroEnabled.main+xml",
+			"ms-excel.template.macroEnabled.main+xml",
+		},
+	},
+	{
+		pptx,
+		[]string{
+			"presentationml.presentation.main+xml",
+			"presentationml.slideshow.main+xml",
+			"presentationml.template.main+xml",
+			"ms-powerpoint.presentation.macroEnabled.main+xml",
+			"ms-powerpoint.slideshow.macroEnabled.main+xml",
+		},
+	},
 }
 
 // odfMIMETypes maps OpenDocument MIME types to formats (OpenDocument part 3, section 2.2.4).

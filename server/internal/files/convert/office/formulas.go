@@ -48,7 +48,12 @@ type formulaEditor struct {
 // editFormulas keeps the stored values, so that TODAY() does not change. If recalculate is set, it keeps the formulas instead,
 // unless LibreOffice cannot compute them. It calls onUncomputable for each such cell without a real value.
 func editFormulas(data []byte, recalculate bool, onUncomputable func(cell string)) []byte {
-	f := &formulaEditor{xmlEditor: xmlEditor{data: data}, recalculate: recalculate, onUncomputable: onUncomputable, sharedFormulas: map[string]string{}}
+	f := &formulaEditor{
+		xmlEditor:      xmlEditor{data: data},
+		recalculate:    recalculate,
+		onUncomputable: onUncomputable,
+		sharedFormulas: map[string]string{},
+	}
 	if !f.walk(f.visit) {
 		return data
 	}

@@ -33,7 +33,13 @@ func (c *Converter) heicToJPEG(ctx context.Context, file, work string) (string, 
 		return "", err
 	}
 	jpegPath := filepath.Join(work, "photo.jpg")
-	command := append(append(append([]string{}, c.sandbox.bwrapPrefix...), c.sandbox.prlimitPrefix...), c.heicDecoderPath, "-q", "88", r.currentFilePath(), jpegPath)
+	command := append(append(append([]string{}, c.sandbox.bwrapPrefix...), c.sandbox.prlimitPrefix...),
+		c.heicDecoderPath,
+		"-q",
+		"88",
+		r.currentFilePath(),
+		jpegPath,
+	)
 	cmd, err := c.sandbox.buildCommand(ctx, work, command)
 	if err != nil {
 		return "", err

@@ -29,7 +29,11 @@ func (r *conversion) prepareWrappedHTML() error {
 	const body = "word/document.xml"
 	contents := 0
 	walkPart(&z.Reader, body, func(e xmlToken) {
-		if e.start != nil && slices.Contains([]string{"altChunk", "t", "drawing", "pict", "object", "headerReference", "footerReference"}, e.start.Name.Local) {
+		if e.start != nil &&
+			slices.Contains(
+				[]string{"altChunk", "t", "drawing", "pict", "object", "headerReference", "footerReference"},
+				e.start.Name.Local,
+			) {
 			contents++
 		}
 	})

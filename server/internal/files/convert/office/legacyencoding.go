@@ -11,7 +11,9 @@ import (
 // use. Without those fonts, "Uỷ ban" shows as "Uû ban".
 
 // tcvn3Runes maps the codes 0xa1 to 0xfe of TCVN 5712:1993, used by fonts whose names start with ".Vn".
-var tcvn3Runes = []rune("ĂÂÊÔƠƯĐăâêôơưđẰ\u0300\u0309\u0303\u0301\u0323àảãáạẲằẳẵắẴẮẦẨẪẤỀặầẩẫấậèỂẻẽéẹềểễếệìỉỄẾỒĩíịòỔỏõóọồổỗốộờởỡớợùỖủũúụừửữứựỳỷỹýỵ")
+var tcvn3Runes = []rune(
+	"ĂÂÊÔƠƯĐăâêôơưđẰ\u0300\u0309\u0303\u0301\u0323àảãáạẲằẳẵắẴẮẦẨẪẤỀặầẩẫấậèỂẻẽéẹềểễếệìỉỄẾỒĩíịòỔỏõóọồổỗốộờởỡớợùỖủũúụừửữứựỳỷỹýỵ",
+)
 
 // vniMarks maps the characters that follow a vowel in "VNI-" fonts to combining marks.
 var vniMarks = map[rune]string{

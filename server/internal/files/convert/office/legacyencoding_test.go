@@ -24,8 +24,11 @@ func TestLegacyEncodings(t *testing.T) {
 	for n, want := range []rune(lettersUnicode) {
 		upper := string(unicode.ToUpper(want))
 		for _, got := range [][2]string{
-			{plain.toUnicode(string(old[n])), string(want)}, {plain.toUnicode(string(0xf000 + old[n])), string(want)}, {capitals.toUnicode(string(old[n])), upper},
-			{vni.toUnicode(pairs[n]), string(want)}, {vni.toUnicode(strings.ToUpper(pairs[n])), upper},
+			{plain.toUnicode(string(old[n])), string(want)},
+			{plain.toUnicode(string(0xf000 + old[n])), string(want)},
+			{capitals.toUnicode(string(old[n])), upper},
+			{vni.toUnicode(pairs[n]), string(want)},
+			{vni.toUnicode(strings.ToUpper(pairs[n])), upper},
 		} {
 			if old[n] < 0x80 && strings.ContainsRune(got[0], 0xf000+old[n]) {
 				continue
@@ -44,7 +47,13 @@ func TestLegacyEncodings(t *testing.T) {
 	if got := vni.toUnicode("UÛY BAN NHAÂN DAÂN phöôøng Ñaék Öôùc, hoäi nghò"); got != "ỦY BAN NHÂN DÂN phường Đắk Ước, hội nghị" {
 		t.Errorf("toUnicode() = %q", got)
 	}
-	for name, want := range map[string]string{".VnArialH": "Arial", "VNI-Helve-Condense": "Arial", ".VnTime": "Times New Roman", "Times New Roman": "", "Vnitour": ""} {
+	for name, want := range map[string]string{
+		".VnArialH":          "Arial",
+		"VNI-Helve-Condense": "Arial",
+		".VnTime":            "Times New Roman",
+		"Times New Roman":    "",
+		"Vnitour":            "",
+	} {
 		if f, old := lookupLegacyFont(name); old != (want != "") || old && f.replacementFont != want {
 			t.Errorf("%s: %+v", name, f)
 		}

@@ -127,8 +127,13 @@ func (f odfStyles) transcode(data []byte, decoder *textDecoder) []byte {
 			}
 			for _, a := range e.start.Attr {
 				if legacy, isLegacy := lookupLegacyFont(unquoteFamily(a.Value)); isLegacy && a.Name.Local == "font-family" {
-					before, family, _ := strings.Cut(string(data[e.from:e.to]), "font-family=") // keep the font-face name, which styles refer to
-					editor.replace(e.from, e.to, before+"font-family="+strings.Replace(family, unquoteFamily(a.Value), legacy.replacementFont, 1))
+					// keep the font-face name, which styles refer to
+					before, family, _ := strings.Cut(string(data[e.from:e.to]), "font-family=")
+					editor.replace(
+						e.from,
+						e.to,
+						before+"font-family="+strings.Replace(family, unquoteFamily(a.Value), legacy.replacementFont, 1),
+					)
 				}
 			}
 		case e.endTagName != "":

@@ -130,7 +130,12 @@ type drawingTranscoder struct {
 
 // transcodeDrawing converts a slide or drawing, and adds the fonts of its text to usedFonts.
 func transcodeDrawing(data []byte, defaults slideDefaultFonts, decoder *textDecoder, usedFonts map[string]bool) []byte {
-	t := &drawingTranscoder{xmlEditor: xmlEditor{data: data}, defaults: defaults, paragraph: paragraphDecoder{file: decoder}, usedFonts: usedFonts}
+	t := &drawingTranscoder{
+		xmlEditor: xmlEditor{data: data},
+		defaults:  defaults,
+		paragraph: paragraphDecoder{file: decoder},
+		usedFonts: usedFonts,
+	}
 	if !t.walk(t.visit) {
 		return data
 	}

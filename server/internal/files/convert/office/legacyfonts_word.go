@@ -96,7 +96,12 @@ type wordTranscoder struct {
 // transcodeWord returns an edit that converts legacy text in a Word part to Unicode and records the fonts in use.
 func transcodeWord(s wordStyles, decoder *textDecoder) func([]byte) []byte {
 	return func(data []byte) []byte {
-		t := &wordTranscoder{xmlEditor: xmlEditor{data: data}, styles: s, paragraph: paragraphDecoder{file: decoder}, runs: []runStyleContext{{}}}
+		t := &wordTranscoder{
+			xmlEditor: xmlEditor{data: data},
+			styles:    s,
+			paragraph: paragraphDecoder{file: decoder},
+			runs:      []runStyleContext{{}},
+		}
 		if !t.walk(t.visit) {
 			return data
 		}
@@ -113,7 +118,9 @@ func (t *wordTranscoder) visit(token xmlToken) {
 		t.runs = t.runs[:len(t.runs)-1]
 		t.paragraph.flush()
 	case token.endTagName == "lvl" && t.listLabel.start != nil:
-		t.paragraph.file.decodeAttribute(&t.xmlEditor, t.listLabel, "val", cmp.Or(t.listFont, t.font(runStyleContext{paragraph: t.styles.defaultParagraphStyle})))
+		t.paragraph.file.decodeAttribute(&t.xmlEditor, t.listLabel, "val", cmp.Or(t.listFont, t.font(runStyleContext{
+			paragraph: t.styles.defaultParagraphStyle,
+		})))
 	case token.endTagName == "r":
 		current.inRun = false
 	case token.endTagName != "":

@@ -22,7 +22,9 @@ func listFontFamilies(list *exec.Cmd) map[string]bool {
 		return nil
 	}
 	all := map[string]bool{}
-	for _, name := range strings.FieldsFunc(strings.ReplaceAll(string(out), `\-`, "-"), func(r rune) bool { return r == '\n' || r == ',' }) {
+	for _, name := range strings.FieldsFunc(strings.ReplaceAll(string(out), `\-`, "-"), func(r rune) bool {
+		return r == '\n' || r == ','
+	}) {
 		all[strings.ToLower(strings.TrimSpace(name))] = true
 	}
 	return all
@@ -54,7 +56,8 @@ func (c *Converter) missingFonts(usedFonts map[string]bool) (out []string) {
 }
 
 func (c *Converter) isFontMissing(font string) bool {
-	hasSubstitute := hasMetricAlias(font) || isSymbolFont(font) || hasAnyPrefix(font, ".vntime", ".vnarial", "vni-times", "vni-helve") // shaped like Times and Arial
+	// shaped like Times and Arial
+	hasSubstitute := hasMetricAlias(font) || isSymbolFont(font) || hasAnyPrefix(font, ".vntime", ".vnarial", "vni-times", "vni-helve")
 	known := font == "" || len(font) > 64 || c.installedFonts[strings.ToLower(font)] || hasSubstitute
 	return c.installedFonts != nil && !known
 }

@@ -27,10 +27,16 @@ func freezeODFDatesAndChanges(data []byte) []byte {
 		case e.start == nil || e.start.Name.Space != "text":
 		case e.start.Name.Local == "tracked-changes":
 			changesStart = e.from
-		case (e.start.Name.Local == "date" || e.start.Name.Local == "time" || e.start.Name.Local == "file-name") && e.attr("fixed") != "true":
+		case (e.start.Name.Local == "date" || e.start.Name.Local == "time" || e.start.Name.Local == "file-name") &&
+			e.attr("fixed") != "true":
 			tag := string(data[e.from:e.to])
 			tag = strings.Replace(tag, ` text:fixed="false"`, "", 1)
-			editor.replace(e.from, e.to, strings.Replace(tag, "<text:"+e.start.Name.Local, "<text:"+e.start.Name.Local+` text:fixed="true"`, 1))
+			editor.replace(e.from, e.to, strings.Replace(
+				tag,
+				"<text:"+e.start.Name.Local,
+				"<text:"+e.start.Name.Local+` text:fixed="true"`,
+				1,
+			))
 		}
 	})
 	if !ok {

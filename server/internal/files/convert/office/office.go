@@ -47,7 +47,13 @@ type ImageConverter interface {
 // Open creates a Converter that works in dir. It deletes any previous contents of dir. If policy requires a sandbox and none
 // works, the Converter refuses every file that needs LibreOffice or libheif with document.CodeSandboxUnavailable.
 func Open(dir string, photos ImageConverter, policy sandbox.Policy, log *slog.Logger) (*Converter, error) {
-	c := &Converter{libreOfficePath: findLibreOffice(), heicDecoderPath: findHEICDecoder(), dir: dir, imageConverter: photos, log: log}
+	c := &Converter{
+		libreOfficePath: findLibreOffice(),
+		heicDecoderPath: findHEICDecoder(),
+		dir:             dir,
+		imageConverter:  photos,
+		log:             log,
+	}
 	c.prewarmer.converter = c
 	if err := removeAllWithRetry(dir); err != nil {
 		return nil, err
@@ -59,7 +65,10 @@ func Open(dir string, photos ImageConverter, policy sandbox.Policy, log *slog.Lo
 		log.Warn("HEIC photos will be refused because libheif's heif-convert is not installed; on Debian: apt install libheif-examples")
 	}
 	if c.libreOfficePath == "" {
-		log.Warn("LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work. On Debian: " + InstallCommand)
+		log.Warn(
+			"LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work. On Debian: " +
+				InstallCommand,
+		)
 	}
 	if c.libreOfficePath != "" || c.heicDecoderPath != "" {
 		c.sandbox = newRunner(dir, policy, log)
@@ -119,7 +128,15 @@ func (c *Converter) Convert(ctx context.Context, file, name string, use func(doc
 		}
 		return use(document.Conversion{PDF: output})
 	}
-	r := conversion{decoder: newTextDecoder(), fileName: fileNameField{name: name}, usesCurrentDate: true, converter: c, dir: work, format: format, savedAt: lastSaveTime(file, format)}
+	r := conversion{
+		decoder:         newTextDecoder(),
+		fileName:        fileNameField{name: name},
+		usesCurrentDate: true,
+		converter:       c,
+		dir:             work,
+		format:          format,
+		savedAt:         lastSaveTime(file, format),
+	}
 	if err := r.copyInputFile(file); err != nil {
 		return err
 	}
@@ -155,8 +172,12 @@ func (c *Converter) checkConvertible(format fileFormat) error {
 
 func (r *conversion) result() document.Conversion {
 	return document.Conversion{
-		PDF: r.currentFilePath(), ReplacedFonts: r.converter.missingFonts(r.decoder.usedFonts), LegacyTextConverted: r.decoder.converted,
-		SourceText: r.sourceText, GeneratedText: r.generatedText, Omissions: r.omissions,
+		PDF:                 r.currentFilePath(),
+		ReplacedFonts:       r.converter.missingFonts(r.decoder.usedFonts),
+		LegacyTextConverted: r.decoder.converted,
+		SourceText:          r.sourceText,
+		GeneratedText:       r.generatedText,
+		Omissions:           r.omissions,
 	}
 }
 
@@ -215,7 +236,15 @@ func (r *conversion) copyInputFile(file string) (err error) {
 
 // intermediateFormats maps each format that this package cannot edit to an editable format. A file is first converted
 // to the editable format and then to PDF.
-var intermediateFormats = map[fileFormat]fileFormat{formatDOC: docx, rtf: docx, wordXML: docx, xls: xlsx, excelXML: xlsx, ods: xlsx, ppt: pptx}
+var intermediateFormats = map[fileFormat]fileFormat{
+	formatDOC: docx,
+	rtf:       docx,
+	wordXML:   docx,
+	xls:       xlsx,
+	excelXML:  xlsx,
+	ods:       xlsx,
+	ppt:       pptx,
+}
 
 // exportFilters maps formats to LibreOffice export filter names.
 var exportFilters = map[fileFormat]string{docx: "MS Word 2007 XML", xlsx: "Calc MS Excel 2007 XML", pptx: "Impress MS PowerPoint 2007 XML"}
@@ -305,10 +334,12 @@ func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 		return wordEditors(readWordStyles(r.currentFilePath()), r.fileName, r.decoder)
 	case xlsx:
 		recalculate := asksForRecalculation(r.currentFilePath())
-		return r.scanCellFonts().addTranscodingToEditors(workbookPartEditors(r.savedAt, r.fileName.name, fitColumnWidths(r.currentFilePath()),
-			func(sheet []byte) []byte {
-				return editFormulas(sheet, recalculate, func(cell string) { r.omissions.add(protocol.OmittedValues, cell) })
-			}))
+		return r.scanCellFonts().addTranscodingToEditors(
+			workbookPartEditors(r.savedAt, r.fileName.name, fitColumnWidths(r.currentFilePath()),
+				func(sheet []byte) []byte {
+					return editFormulas(sheet, recalculate, func(cell string) { r.omissions.add(protocol.OmittedValues, cell) })
+				}),
+		)
 	case pptx:
 		return presentationPartEditors(readSlideFonts(r.currentFilePath()), r.decoder)
 	case odt, odp:

@@ -94,7 +94,8 @@ func relationshipXML(id, relType, target string) string {
 }
 
 func contentTypes(main, mainType string, more ...string) string {
-	return xmlHeader + `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/><Override PartName="/` +
+	return xmlHeader +
+		`<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/><Override PartName="/` +
 		main + `" ContentType="application/vnd.openxmlformats-officedocument.` + mainType + `.main+xml"/>` + strings.Join(more, "") + `</Types>`
 }
 
@@ -102,12 +103,21 @@ func contentTypes(main, mainType string, more ...string) string {
 func writeDocx(t testing.TB, body string, links ...string) string {
 	t.Helper()
 	return writeArchive(t, "x.docx", map[string]string{
-		"[Content_Types].xml":          contentTypes("word/document.xml", "wordprocessingml.document", `<Override PartName="/word/settings.xml" ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.settings+xml"/>`, corePropertiesContentType),
-		"_rels/.rels":                  relationshipsXML(relationshipXML("r1", "officeDocument", "word/document.xml"), corePropertiesRelationship),
+		"[Content_Types].xml": contentTypes(
+			"word/document.xml",
+			"wordprocessingml.document",
+			`<Override PartName="/word/settings.xml" ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.settings+xml"/>`,
+			corePropertiesContentType,
+		),
+		"_rels/.rels": relationshipsXML(
+			relationshipXML("r1", "officeDocument", "word/document.xml"),
+			corePropertiesRelationship,
+		),
 		"docProps/core.xml":            corePropertiesXML,
 		"word/_rels/document.xml.rels": relationshipsXML(append(links, relationshipXML("r1", "settings", "settings.xml"))...),
 		"word/settings.xml":            xmlHeader + `<w:settings xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"/>`,
-		"word/document.xml": xmlHeader + `<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" xmlns:r="` + relationshipsNamespace +
+		"word/document.xml": xmlHeader +
+			`<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" xmlns:r="` + relationshipsNamespace +
 			`"><w:body>` + body + `</w:body></w:document>`,
 	})
 }
@@ -154,7 +164,8 @@ func TestVietnameseInCommonOfficeFonts(t *testing.T) {
 
 func complexWordFieldXML(instruction, result string) string {
 	mark := func(format string) string { return `<w:r><w:fldChar w:fldCharType="` + format + `"/></w:r>` }
-	return mark("begin") + `<w:r><w:instrText xml:space="preserve"> ` + instruction + ` </w:instrText></w:r>` + mark("separate") + plainTextRunXML(result) + mark("end")
+	return mark("begin") + `<w:r><w:instrText xml:space="preserve"> ` + instruction + ` </w:instrText></w:r>` +
+		mark("separate") + plainTextRunXML(result) + mark("end")
 }
 
 // convertToText converts a file and returns its text and page count.
@@ -194,13 +205,23 @@ func TestWordFieldsKeepStoredText(t *testing.T) {
 	c := newTestConverter(t)
 	text, _ := convertToText(t, c, writeDocx(t,
 		paragraph(plainTextRunXML("Hà Nội, ")+complexWordFieldXML(`DATE \@ "d/M/yyyy"`, "ngày 9 tháng 5 năm 2026"))+
-			paragraph(plainTextRunXML("Ký: ")+`<w:fldSimple w:instr=" TIME \@ &quot;HH:mm&quot; ">`+plainTextRunXML("07:45")+`</w:fldSimple>`)+
+			paragraph(
+				plainTextRunXML("Ký: ")+`<w:fldSimple w:instr=" TIME \@ &quot;HH:mm&quot; ">`+plainTextRunXML("07:45")+`</w:fldSimple>`,
+			)+
 			paragraph(plainTextRunXML("Tổng số trang: ")+complexWordFieldXML("NUMPAGES", "17"))+
 			paragraph(plainTextRunXML("Tệp: ")+complexWordFieldXML("FILENAME", "Tờ trình 12.docx"))+
 			paragraph(plainTextRunXML("In ngày ")+complexWordFieldXML(`PRINTDATE \@ "d/M/yyyy"`, "8/5/2026"))+
 			paragraph(plainTextRunXML("Trang ")+complexWordFieldXML("PAGE", "9"))+
-			paragraph(`<w:del w:id="1" w:author="A"><w:r><w:delText>đoạn đã xóa</w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+plainTextRunXML("đoạn mới thêm")+`</w:ins>`)))
-	assertText(t, text, []string{"ngày 9 tháng 5 năm 2026", "07:45", "trang: 17", "Tờ trình 12.docx", "In ngày 8/5/2026", "Trang 1", "đoạn mới thêm"}, "đoạn đã xóa")
+			paragraph(
+				`<w:del w:id="1" w:author="A"><w:r><w:delText>đoạn đã xóa</w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+
+					plainTextRunXML("đoạn mới thêm")+`</w:ins>`,
+			)))
+	assertText(
+		t,
+		text,
+		[]string{"ngày 9 tháng 5 năm 2026", "07:45", "trang: 17", "Tờ trình 12.docx", "In ngày 8/5/2026", "Trang 1", "đoạn mới thêm"},
+		"đoạn đã xóa",
+	)
 }
 
 func TestEmptyDateFieldShowsSaveDate(t *testing.T) {
@@ -260,20 +281,38 @@ func TestLinkedResourcesAreNotLoaded(t *testing.T) {
 func writeXlsx(t testing.TB, rows string) string {
 	t.Helper()
 	sheet := func(rows string) string {
-		return xmlHeader + `<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><cols><col min="2" max="2" width="12"/></cols><sheetData>` + rows +
+		return xmlHeader +
+			`<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><cols><col min="2" max="2" width="12"/></cols><sheetData>` +
+			rows +
 			`</sheetData><pageMargins left="0.7" right="0.7" top="0.75" bottom="0.75" header="0.3" footer="0.3"/><headerFooter><oddHeader>Ngày in &amp;D</oddHeader></headerFooter></worksheet>`
 	}
 	override := func(name, format string) string {
 		return `<Override PartName="/xl/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.` + format + `+xml"/>`
 	}
 	return writeArchive(t, "x.xlsx", map[string]string{
-		"[Content_Types].xml":        contentTypes("xl/workbook.xml", "spreadsheetml.sheet", override("worksheets/sheet1.xml", "worksheet"), override("worksheets/sheet2.xml", "worksheet"), override("styles.xml", "styles"), corePropertiesContentType),
-		"_rels/.rels":                relationshipsXML(relationshipXML("r1", "officeDocument", "xl/workbook.xml"), corePropertiesRelationship),
-		"docProps/core.xml":          corePropertiesXML,
-		"xl/_rels/workbook.xml.rels": relationshipsXML(relationshipXML("r1", "worksheet", "worksheets/sheet1.xml"), relationshipXML("r2", "worksheet", "worksheets/sheet2.xml"), relationshipXML("r3", "styles", "styles.xml")),
-		"xl/workbook.xml": xmlHeader + `<workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="` + relationshipsNamespace +
+		"[Content_Types].xml": contentTypes(
+			"xl/workbook.xml",
+			"spreadsheetml.sheet",
+			override("worksheets/sheet1.xml", "worksheet"),
+			override("worksheets/sheet2.xml", "worksheet"),
+			override("styles.xml", "styles"),
+			corePropertiesContentType,
+		),
+		"_rels/.rels": relationshipsXML(
+			relationshipXML("r1", "officeDocument", "xl/workbook.xml"),
+			corePropertiesRelationship,
+		),
+		"docProps/core.xml": corePropertiesXML,
+		"xl/_rels/workbook.xml.rels": relationshipsXML(
+			relationshipXML("r1", "worksheet", "worksheets/sheet1.xml"),
+			relationshipXML("r2", "worksheet", "worksheets/sheet2.xml"),
+			relationshipXML("r3", "styles", "styles.xml"),
+		),
+		"xl/workbook.xml": xmlHeader +
+			`<workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="` + relationshipsNamespace +
 			`"><sheets><sheet name="Dự toán" sheetId="1" r:id="r1"/><sheet name="Nháp" sheetId="2" state="hidden" r:id="r2"/></sheets></workbook>`,
-		"xl/styles.xml":            xmlHeader + `<styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><fonts count="1"><font/></fonts><fills count="1"><fill/></fills><borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="3"><xf/><xf numFmtId="4" applyNumberFormat="1"/><xf numFmtId="14" applyNumberFormat="1"/></cellXfs></styleSheet>`,
+		"xl/styles.xml": xmlHeader +
+			`<styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><fonts count="1"><font/></fonts><fills count="1"><fill/></fills><borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="3"><xf/><xf numFmtId="4" applyNumberFormat="1"/><xf numFmtId="14" applyNumberFormat="1"/></cellXfs></styleSheet>`,
 		"xl/worksheets/sheet1.xml": sheet(rows),
 		"xl/worksheets/sheet2.xml": sheet(`<row r="1"><c r="A1" t="inlineStr"><is><t>số nháp</t></is></c></row>`),
 	})
@@ -308,7 +347,10 @@ func TestHTMLAndRTFFilesWithDocExtension(t *testing.T) {
 	for name, tc := range map[string]struct{ text, want string }{
 		"rich text": {`{\rtf1\ansi\uc1 T\u7901? tr\'ecnh}`, "Tờ trình"},
 		"more text": {`{\rtf1\ansi\uc1 B\u225?o c\u225?o}`, "Báo cáo"},
-		"HTML":      {"<html><head><meta charset=\"utf-8\"></head><body><p>CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM</p><p>Độc lập</p></body></html>", "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"},
+		"HTML": {
+			"<html><head><meta charset=\"utf-8\"></head><body><p>CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM</p><p>Độc lập</p></body></html>",
+			"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM",
+		},
 	} {
 		from := writeTempFile(t, "x.doc", []byte(tc.text))
 		all.Go(func() {
@@ -334,8 +376,13 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	noMain := writeArchive(t, "x.docx", map[string]string{"[Content_Types].xml": contentTypes("word/document.xml", "wordprocessingml.document")})
-	sealed := writeArchive(t, "x.odt", map[string]string{"mimetype": "application/vnd.oasis.opendocument.text", "META-INF/manifest.xml": "<manifest:encryption-data/>"})
+	noMain := writeArchive(t, "x.docx", map[string]string{
+		"[Content_Types].xml": contentTypes("word/document.xml", "wordprocessingml.document"),
+	})
+	sealed := writeArchive(t, "x.odt", map[string]string{
+		"mimetype":              "application/vnd.oasis.opendocument.text",
+		"META-INF/manifest.xml": "<manifest:encryption-data/>",
+	})
 	secret := filepath.Join(t.TempDir(), "x.xlsx")
 	if err := excelize.NewFile().SaveAs(secret, excelize.Options{Password: "1"}); err != nil {
 		t.Fatal(err)
@@ -370,7 +417,10 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 
 // expectNoPDF returns a callback that fails the test if it is called.
 func expectNoPDF(t *testing.T) func(document.Conversion) error {
-	return func(document.Conversion) error { t.Error("a PDF was written, want none"); return nil }
+	return func(document.Conversion) error {
+		t.Error("a PDF was written, want none")
+		return nil
+	}
 }
 
 func TestCancelLeavesNoProcess(t *testing.T) {
@@ -394,7 +444,8 @@ func TestCancelLeavesNoProcess(t *testing.T) {
 		if !errors.Is(err, context.Canceled) {
 			t.Fatalf("want the process to be killed, got: %v", err)
 		}
-		for until := time.Now().Add(10 * time.Second); running() != "" && time.Now().Before(until); { // killed processes take a moment to exit
+		for until := time.Now().Add(10 * time.Second); running() != "" && time.Now().Before(until); {
+			// killed processes take a moment to exit
 			time.Sleep(10 * time.Millisecond)
 		}
 		if left := running(); left != "" {

@@ -19,7 +19,10 @@ func describeConversion(t *testing.T, c *Converter, file string) (description st
 	err := c.Convert(t.Context(), file, "a", func(result document.Conversion) (err error) {
 		fonts, _ := exec.CommandContext(t.Context(), "pdffonts", result.PDF).Output() // the test misses the output
 		text, _ := exec.CommandContext(t.Context(), "pdftotext", "-layout", result.PDF, "-").Output()
-		description = strings.Join(strings.Fields(fmt.Sprintf("%s lacks %v omits %v %s", fonts, result.ReplacedFonts, result.Omissions, text)), " ")
+		description = strings.Join(
+			strings.Fields(fmt.Sprintf("%s lacks %v omits %v %s", fonts, result.ReplacedFonts, result.Omissions, text)),
+			" ",
+		)
 		pdf, err = os.ReadFile(result.PDF)
 		return err
 	})
@@ -38,7 +41,9 @@ func TestConversionKeepsFontsAndValuesAndSaysWhatItOmits(t *testing.T) { // [H17
 		"testdata/total-still-to-be-calculated.xlsx":   {"Tổng 275", "omits []"},
 		"testdata/two-options-on-one-slide.pptx":       {"omits [{animations 1 [1]} {slides 1 [2]}]"},
 		"testdata/comment-in-word.docx":                {"{changes 9 []} {comments 1 []}"},
-		writeDocx(t, paragraph(runInFontXML("TimesNewRomanPS-BoldMT", "Đậm")+runInFontXML("Phông Lạ", "Khác"))): {"+Tinos-Bold ", "+Tinos ", "lacks [Phông Lạ]"},
+		writeDocx(t, paragraph(
+			runInFontXML("TimesNewRomanPS-BoldMT", "Đậm")+runInFontXML("Phông Lạ", "Khác"),
+		)): {"+Tinos-Bold ", "+Tinos ", "lacks [Phông Lạ]"},
 	} {
 		got, pdf := describeConversion(t, c, file)
 		assertText(t, got, want, "DejaVu")
@@ -61,7 +66,12 @@ func TestVideoIsNotStoredInThePDF(t *testing.T) {
 		`<p:spPr><a:xfrm><a:off x="0" y="2000000"/><a:ext cx="3000000" cy="2000000"/></a:xfrm><a:prstGeom prst="rect"/></p:spPr></p:pic>`
 	parts := readParts(t, writePptx(t, textShape(0, slideTextRunXML("Phóng sự"))+video, textShape(0, slideTextRunXML("Ẩn"))))
 	const links = "ppt/slides/_rels/slide1.xml.rels"
-	parts[links] = strings.Replace(parts[links], "</Relationships>", relationshipXML("v1", "video", "../media/media1.mp4")+"</Relationships>", 1)
+	parts[links] = strings.Replace(
+		parts[links],
+		"</Relationships>",
+		relationshipXML("v1", "video", "../media/media1.mp4")+"</Relationships>",
+		1,
+	)
 	parts["ppt/media/media1.mp4"] = strings.Repeat("moving pictures ", 20_000)
 	got, pdf := describeConversion(t, newTestConverter(t), writeArchive(t, "x.pptx", parts))
 	assertText(t, got, []string{"Phóng sự", "{media 1 [1]}"})
@@ -75,15 +85,23 @@ func TestOmissionsOfWorkbooksAndOpenDocuments(t *testing.T) {
 		return `<sheet r:id="` + id + `" name="` + name + `" state="` + state + `"/>`
 	}
 	workbook := writeArchive(t, "x.xlsx", map[string]string{
-		"xl/workbook.xml": "<workbook>" + sheet("a", "Tổng", "") + sheet("b", "Nháp", "hidden") + sheet("c", "Trống", "hidden") + "</workbook>",
-		"xl/_rels/workbook.xml.rels": relationshipsXML(relationshipXML("a", "worksheet", "a.xml"), relationshipXML("b", "worksheet", "b.xml"),
-			relationshipXML("c", "worksheet", "c.xml")),
+		"xl/workbook.xml": "<workbook>" + sheet("a", "Tổng", "") + sheet("b", "Nháp", "hidden") +
+			sheet("c", "Trống", "hidden") + "</workbook>",
+		"xl/_rels/workbook.xml.rels": relationshipsXML(
+			relationshipXML("a", "worksheet", "a.xml"),
+			relationshipXML("b", "worksheet", "b.xml"),
+			relationshipXML("c", "worksheet", "c.xml"),
+		),
 		"xl/_rels/a.xml.rels": relationshipsXML(relationshipXML("n", "comments", "notes.xml")),
 		"xl/notes.xml":        "<comments><comment/><comment/></comments>",
 		"xl/b.xml":            `<worksheet><row><c r="A1"><v>1</v></c></row></worksheet>`,
 	})
-	slides := writeArchive(t, "x.odp", map[string]string{"content.xml": `<d><style name="h"><drawing-page-properties visibility="hidden"/></style>` +
-		`<page><par preset-class="exit"/><annotation/></page><page style-name="h"><plugin/></page><page><plugin/></page></d>`})
+	slides := writeArchive(
+		t,
+		"x.odp",
+		map[string]string{"content.xml": `<d><style name="h"><drawing-page-properties visibility="hidden"/></style>` +
+			`<page><par preset-class="exit"/><annotation/></page><page style-name="h"><plugin/></page><page><plugin/></page></d>`},
+	)
 	for got, want := range map[string]string{
 		fmt.Sprint(findOmissions(workbook, xlsx)): "[{comments 2 []} {sheets 1 [Nháp]}]",
 		fmt.Sprint(findOmissions(slides, odp)):    "[{comments 1 []} {animations 1 [1]} {slides 1 [2]} {media 1 [3]}]",

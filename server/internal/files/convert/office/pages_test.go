@@ -83,7 +83,13 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 		if err != nil || format == formatUnknown {
 			t.Fatalf("%s: %q, %v", s.name, format, err)
 		}
-		runs[n] = &conversion{converter: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: format, decoder: newTextDecoder(), fileName: fileNameField{name: "5 Tờ trình & phụ lục.doc"}}
+		runs[n] = &conversion{
+			converter: c,
+			dir:       filepath.Join(c.dir, fmt.Sprintf("run-%d", n)),
+			format:    format,
+			decoder:   newTextDecoder(),
+			fileName:  fileNameField{name: "5 Tờ trình & phụ lục.doc"},
+		}
 		if err := errors.Join(runs[n].copyInputFile(s.file), runs[n].prepareXML()); err != nil {
 			t.Fatal(err)
 		}

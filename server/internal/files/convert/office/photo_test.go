@@ -41,7 +41,12 @@ func TestPhotosAreConvertedWithoutLibreOffice(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.libreOfficePath = ""
-	for n, head := range []string{"\xff\xd8\xff\xe1 and more of it", "\x89PNG\r\n\x1a\n and more", "II*\x00 and more of it", "MM\x00* and more of it"} {
+	for n, head := range []string{
+		"\xff\xd8\xff\xe1 and more of it",
+		"\x89PNG\r\n\x1a\n and more",
+		"II*\x00 and more of it",
+		"MM\x00* and more of it",
+	} {
 		taken := false
 		err := c.Convert(t.Context(), writeTempFile(t, "x.docx", []byte(head)), "Tờ trình 5.doc", func(result document.Conversion) error {
 			pdf := result.PDF

@@ -62,7 +62,13 @@ func (s *prewarmer) start() {
 		return // the next conversion is only slower
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	w := &warmProcess{dir: dir, startedAt: time.Now(), idleTimer: time.AfterFunc(warmIdleTimeout, cancel), cancel: cancel, exited: make(chan struct{})}
+	w := &warmProcess{
+		dir:       dir,
+		startedAt: time.Now(),
+		idleTimer: time.AfterFunc(warmIdleTimeout, cancel),
+		cancel:    cancel,
+		exited:    make(chan struct{}),
+	}
 	bwrap := slices.Clone(s.converter.sandbox.bwrapPrefix)
 	tmpDir := filepath.Join(dir, "tmp")
 	at := slices.Index(bwrap, "--tmpfs") // replace the tmpfs with a directory that the server can see

@@ -67,7 +67,9 @@ func TestWarmProcessConvertsNextFile(t *testing.T) {
 	c.prewarmer.start()
 	c.waitForWarmProcess(t)
 	first := c.prewarmer.idleProcess.dir
-	if text, _ := convertToText(t, c, writeDocx(t, paragraph(`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`))); c.sandbox.faketimePath != "" {
+	if text, _ := convertToText(t, c, writeDocx(t, paragraph(
+		`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`,
+	))); c.sandbox.faketimePath != "" {
 		assertText(t, text, []string{"09/05/2026"})
 	}
 	if c.prewarmer.idleProcess == nil || c.prewarmer.idleProcess.dir != first {
@@ -89,7 +91,12 @@ func TestWarmProcessConvertsNextFile(t *testing.T) {
 // metric x-first is measured without a pre-warmed process, and x-second with one.
 func BenchmarkConvertWord(b *testing.B) {
 	c := newTestConverter(b)
-	page := strings.Repeat(paragraph(plainTextRunXML("Căn cứ Luật Tổ chức chính quyền địa phương, Ủy ban nhân dân trình Hội đồng nhân dân xem xét, quyết định.")), 18)
+	page := strings.Repeat(
+		paragraph(plainTextRunXML(
+			"Căn cứ Luật Tổ chức chính quyền địa phương, Ủy ban nhân dân trình Hội đồng nhân dân xem xét, quyết định.",
+		)),
+		18,
+	)
 	from := writeDocx(b, page+strings.Repeat(paragraph(`<w:r><w:br w:type="page"/></w:r>`)+page, 9))
 	timed := func(f func() error) time.Duration {
 		begun := time.Now()
@@ -102,7 +109,17 @@ func BenchmarkConvertWord(b *testing.B) {
 	var bare, first, second time.Duration
 	for b.Loop() {
 		bare += timed(func() error {
-			return exec.CommandContext(b.Context(), c.libreOfficePath, "-env:UserInstallation=file://"+b.TempDir(), "--headless", "--convert-to", "pdf", "--outdir", b.TempDir(), from).Run() //nolint:gosec // LibreOffice
+			return exec.CommandContext(
+				b.Context(),
+				c.libreOfficePath,
+				"-env:UserInstallation=file://"+b.TempDir(),
+				"--headless",
+				"--convert-to",
+				"pdf",
+				"--outdir",
+				b.TempDir(),
+				from,
+			).Run() //nolint:gosec // LibreOffice
 		})
 		first += timed(ours)
 		if len(c.sandbox.bwrapPrefix) > 0 {

@@ -24,7 +24,13 @@ func writeProfile(dir string) error {
 <oor:items xmlns:oor="http://openoffice.org/2001/registry" xmlns:xs="http://www.w3.org/2001/XMLSchema" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">
 `)
 	for _, s := range profileSettings {
-		fmt.Fprintf(&b, `<item oor:path="%s"><prop oor:name="%s" oor:op="fuse"><value>%s</value></prop></item>`+"\n", s.path, s.name, s.value)
+		fmt.Fprintf(
+			&b,
+			`<item oor:path="%s"><prop oor:name="%s" oor:op="fuse"><value>%s</value></prop></item>`+"\n",
+			s.path,
+			s.name,
+			s.value,
+		)
 	}
 	b.WriteString("</oor:items>\n")
 	return writeFile(filepath.Join(dir, "user", "registrymodifications.xcu"), []byte(b.String()))

@@ -91,7 +91,13 @@ func (c runner) run(ctx context.Context, r *conversion, args []string) (output s
 
 // buildLibreOfficeCommand builds a sandboxed LibreOffice command with a fresh profile in dir. If savedAt is not zero,
 // LibreOffice sees it as the current time.
-func (c runner) buildLibreOfficeCommand(ctx context.Context, program, dir string, bwrap []string, savedAt time.Time, args []string) (*exec.Cmd, error) {
+func (c runner) buildLibreOfficeCommand(
+	ctx context.Context,
+	program, dir string,
+	bwrap []string,
+	savedAt time.Time,
+	args []string,
+) (*exec.Cmd, error) {
 	profile := filepath.Join(dir, "profile")
 	if err := os.RemoveAll(profile); err != nil {
 		return nil, err

@@ -74,7 +74,8 @@ func saveTimeFromSummary(file string) time.Time {
 			continue
 		}
 		for _, property := range p.Property {
-			if t, ok := property.T.(types.FileTime); ok && property.Name == "LastSaveTime" && t.Time().Year() > 1980 { // an earlier value means unset
+			if t, ok := property.T.(types.FileTime); ok && property.Name == "LastSaveTime" && t.Time().Year() > 1980 {
+				// an earlier value means unset
 				return t.Time()
 			}
 		}

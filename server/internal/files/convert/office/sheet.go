@@ -18,14 +18,24 @@ import (
 // workbookPartEditors returns the edits to apply to a workbook before conversion. The edits keep each sheet as its
 // author saw it and fit the sheet to the width of one page. In headers and footers, savedAt replaces the current date,
 // and fileName the name of the temporary file. fittedWidths is the result of fitColumnWidths. editFormulas runs first.
-func workbookPartEditors(savedAt time.Time, fileName string, fittedWidths map[string]map[int]float64, editFormulas func([]byte) []byte) func(name string) func([]byte) []byte {
+func workbookPartEditors(
+	savedAt time.Time,
+	fileName string,
+	fittedWidths map[string]map[int]float64,
+	editFormulas func([]byte) []byte,
+) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if path.Dir(name) != "xl/worksheets" || path.Ext(name) != ".xml" {
 			return nil
 		}
 		return func(data []byte) []byte {
 			data = editFormulas(data)
-			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, savedAt: savedAt, fileName: fileName, fittedWidths: fittedWidths[name]}
+			s := &sheetEditor{
+				xmlEditor:    xmlEditor{data: data},
+				savedAt:      savedAt,
+				fileName:     fileName,
+				fittedWidths: fittedWidths[name],
+			}
 			if !s.walk(s.visit) {
 				return data
 			}
@@ -43,7 +53,8 @@ const (
 
 // elementsAfterPageSetup lists the worksheet elements that must follow pageSetup (ECMA-376, Part 1, 18.3.1.99).
 var elementsAfterPageSetup = []string{
-	"headerFooter", "rowBreaks", "colBreaks", "customProperties", "cellWatches", "ignoredErrors", "smartTags", "drawing", "legacyDrawing", "legacyDrawingHF",
+	"headerFooter", "rowBreaks", "colBreaks", "customProperties", "cellWatches", "ignoredErrors", "smartTags",
+	"drawing", "legacyDrawing", "legacyDrawingHF",
 	"drawingHF", "picture", "oleObjects", "controls", "webPublishItems", "tableParts", "extLst",
 }
 
@@ -163,7 +174,8 @@ func (s *sheetEditor) isWiderThanPage() bool {
 // fitToPageWidth scales the sheet to the width of one page. A wide sheet that sets no orientation becomes landscape.
 // Any scaling or column breaks that the author set are kept.
 func (s *sheetEditor) fitToPageWidth() {
-	fitted := s.fitToPagePropertiesTag.to > 0 && (s.fitToPagePropertiesTag.attr("fitToPage") == "1" || s.fitToPagePropertiesTag.attr("fitToPage") == "true")
+	fitted := s.fitToPagePropertiesTag.to > 0 &&
+		(s.fitToPagePropertiesTag.attr("fitToPage") == "1" || s.fitToPagePropertiesTag.attr("fitToPage") == "true")
 	if s.rootTag.to == 0 || s.hasColumnBreaks || fitted {
 		return
 	}
@@ -178,7 +190,8 @@ func (s *sheetEditor) fitToPageWidth() {
 		s.prependChild(s.sheetPropertiesTag, fit)
 	}
 	setup := map[string]string{"fitToWidth": "1", "fitToHeight": "0"}
-	if s.isWiderThanPage() && (s.pageSetupTag.to == 0 || s.pageSetupTag.attr("orientation") == "" || s.pageSetupTag.attr("orientation") == "default") {
+	if s.isWiderThanPage() &&
+		(s.pageSetupTag.to == 0 || s.pageSetupTag.attr("orientation") == "" || s.pageSetupTag.attr("orientation") == "default") {
 		setup["orientation"] = "landscape"
 	}
 	if s.pageSetupTag.to > 0 {

@@ -111,7 +111,20 @@ func readSharedStrings(z *zip.Reader) (out []string) {
 }
 
 // builtInNumberFormats has the formats of ECMA-376, Part 1, 18.8.30 that formatNumber supports.
-var builtInNumberFormats = map[string]string{"": "General", "0": "General", "1": "0", "2": "0.00", "3": "0", "4": "0.00", "37": "0", "38": "0", "39": "0.00", "40": "0.00", "41": "0", "43": "0.00"}
+var builtInNumberFormats = map[string]string{
+	"":   "General",
+	"0":  "General",
+	"1":  "0",
+	"2":  "0.00",
+	"3":  "0",
+	"4":  "0.00",
+	"37": "0",
+	"38": "0",
+	"39": "0.00",
+	"40": "0.00",
+	"41": "0",
+	"43": "0.00",
+}
 
 func readNumberFormats(z *zip.Reader) (out []string) {
 	custom := map[string]string{}
@@ -155,7 +168,9 @@ func (r *workbookTextReader) readSheet(part, name string, printArea []cellRange)
 	for _, c := range cells {
 		contains := func(area cellRange) bool { return area.contains(c.column, c.row) }
 		covers := func(m cellRange) bool { return contains(m) && (m.left != c.column || m.top != c.row) }
-		if len(printArea) > 0 && !slices.ContainsFunc(printArea, contains) || slices.ContainsFunc(hidden, contains) || slices.ContainsFunc(mergedByRow[c.row], covers) {
+		if len(printArea) > 0 && !slices.ContainsFunc(printArea, contains) ||
+			slices.ContainsFunc(hidden, contains) ||
+			slices.ContainsFunc(mergedByRow[c.row], covers) {
 			continue
 		}
 		text := r.displayedText(c)

@@ -11,8 +11,10 @@ import (
 // fieldsWithFixedText lists the Word fields that must keep their stored text. Otherwise LibreOffice would replace the
 // text with the conversion date, the page count that it computed, a temporary file name or an empty string.
 var fieldsWithFixedText = []string{
-	"DATE", "TIME", "SAVEDATE", "CREATEDATE", "PRINTDATE", "EDITTIME", "NUMPAGES", "SECTIONPAGES", "NUMWORDS", "NUMCHARS", "FILENAME", "FILESIZE",
-	"TITLE", "SUBJECT", "KEYWORDS", "COMMENTS", "INFO", "DOCPROPERTY", "REVNUM", "TEMPLATE", "IF", "MERGEREC", "MERGESEQ", "REF",
+	"DATE", "TIME", "SAVEDATE", "CREATEDATE", "PRINTDATE", "EDITTIME", "NUMPAGES", "SECTIONPAGES", "NUMWORDS",
+	"NUMCHARS", "FILENAME", "FILESIZE",
+	"TITLE", "SUBJECT", "KEYWORDS", "COMMENTS", "INFO", "DOCPROPERTY", "REVNUM", "TEMPLATE", "IF", "MERGEREC",
+	"MERGESEQ", "REF",
 }
 
 // fileNameField is the text for FILENAME fields that have no stored text.

@@ -131,7 +131,8 @@ func flatOPCToZip(text string) (archive, contentTypes []byte, err error) {
 		if err != nil {
 			return nil, nil, fmt.Errorf("part %.100q: %w", part.Name, err)
 		}
-		contentTypes = fmt.Appendf(contentTypes, `<Override PartName="%s" ContentType="%s"/>`, escapeXML(part.Name), escapeXML(part.ContentType))
+		contentTypes = fmt.Appendf(contentTypes, `<Override PartName="%s" ContentType="%s"/>`,
+			escapeXML(part.Name), escapeXML(part.ContentType))
 	}
 	return nil, nil, errors.New("the package has too many parts")
 }

@@ -26,12 +26,17 @@ func toFlatOPC(t *testing.T, file string) string {
 	parts := readParts(t, file)
 	out := xmlHeader + `<?mso-application progid="Word.Document"?><pkg:package xmlns:pkg="http://schemas.microsoft.com/office/2006/xmlPackage">`
 	for _, name := range slices.Sorted(maps.Keys(parts)) {
-		m := regexp.MustCompile(`PartName="/` + regexp.QuoteMeta(name) + `" ContentType="([^"]+)"`).FindStringSubmatch(parts["[Content_Types].xml"])
+		m := regexp.MustCompile(`PartName="/` + regexp.QuoteMeta(name) + `" ContentType="([^"]+)"`).
+			FindStringSubmatch(parts["[Content_Types].xml"])
 		if m != nil {
-			out += fmt.Sprintf(`<pkg:part pkg:name="/%s" pkg:contentType="%s"><pkg:xmlData>%s</pkg:xmlData></pkg:part>`, name, m[1], strings.TrimPrefix(parts[name], xmlHeader))
+			out += fmt.Sprintf(`<pkg:part pkg:name="/%s" pkg:contentType="%s"><pkg:xmlData>%s</pkg:xmlData></pkg:part>`,
+				name, m[1], strings.TrimPrefix(parts[name], xmlHeader))
 		} else if strings.HasSuffix(name, ".rels") {
-			out += fmt.Sprintf("<pkg:part pkg:name=\"/%s\" pkg:contentType=\"application/vnd.openxmlformats-package.relationships+xml\"><pkg:binaryData>\r\n %s\r\n</pkg:binaryData></pkg:part>",
-				name, base64.StdEncoding.EncodeToString([]byte(parts[name])))
+			out += fmt.Sprintf(
+				"<pkg:part pkg:name=\"/%s\" pkg:contentType=\"application/vnd.openxmlformats-package.relationships+xml\"><pkg:binaryData>\r\n %s\r\n</pkg:binaryData></pkg:part>",
+				name,
+				base64.StdEncoding.EncodeToString([]byte(parts[name])),
+			)
 		}
 	}
 	return out + "</pkg:package>"
@@ -40,7 +45,9 @@ func toFlatOPC(t *testing.T, file string) string {
 // xmlSamples returns single XML files as programs export them under Word and Excel names.
 func xmlSamples(t *testing.T) []officeSample {
 	t.Helper()
-	utf16, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(`<?xml version="1.0" encoding="UTF-16"?>` + excel2003XML)
+	utf16, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).
+		NewEncoder().
+		String(`<?xml version="1.0" encoding="UTF-16"?>` + excel2003XML)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,15 +55,28 @@ func xmlSamples(t *testing.T) []officeSample {
 		return officeSample{name: name, file: writeTempFile(t, "x.doc", []byte(content)), wantPages: 1, wantTexts: []string{want}}
 	}
 	return []officeSample{
-		sample("Flat OPC with legacy text", toFlatOPC(t, writeDocx(t, paragraph(runInFontXML(".VnTime", "Uû ban &amp; x·")))), "Uỷ ban & xã"),
+		sample(
+			"Flat OPC with legacy text",
+			toFlatOPC(t, writeDocx(t, paragraph(runInFontXML(".VnTime", "Uû ban &amp; x·")))),
+			"Uỷ ban & xã",
+		),
 		sample("Excel 2003 XML in UTF-16", utf16, "Dự toán"),
 		sample("Word 2003 XML without a prolog", word2003XML, "Giấy mời họp"),
-		sample("Excel 2003 XML after empty lines, wrongly declared as UTF-16", "\r\n\r\n"+`<?xml version="1.0" encoding="utf-16"?><!-- <html> -->`+excel2003XML, "Dự toán"),
+		sample(
+			"Excel 2003 XML after empty lines, wrongly declared as UTF-16",
+			"\r\n\r\n"+`<?xml version="1.0" encoding="utf-16"?><!-- <html> -->`+excel2003XML,
+			"Dự toán",
+		),
 	}
 }
 
 func TestOtherXMLIsNotAnOfficeFile(t *testing.T) {
-	for _, content := range []string{"", xmlHeader + "<Workbook/>", xmlHeader + `<invoice>` + word2003XML + `</invoice>`, `<html xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet">Workbook`} {
+	for _, content := range []string{
+		"",
+		xmlHeader + "<Workbook/>",
+		xmlHeader + `<invoice>` + word2003XML + `</invoice>`,
+		`<html xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet">Workbook`,
+	} {
 		if got := detectXMLFormat([]byte(content)); got != formatUnknown {
 			t.Errorf("%q is detected as %s", content, got)
 		}
@@ -76,7 +96,8 @@ func TestUnpackFlatOPC(t *testing.T) {
 	} {
 		r := &conversion{dir: t.TempDir(), format: flatOPC}
 		err := errors.Join(r.copyInputFile(writeTempFile(t, "x.doc", []byte(c.content))), r.toDOCX(t.Context()))
-		if c.want != "" && !errors.Is(err, &document.Refusal{Code: c.want}) || c.want == "" && (err != nil || r.format != docx || r.savedAt.IsZero()) {
+		if c.want != "" && !errors.Is(err, &document.Refusal{Code: c.want}) ||
+			c.want == "" && (err != nil || r.format != docx || r.savedAt.IsZero()) {
 			t.Errorf("%s: format %s, saved at %v, error %v, want %q", name, r.format, r.savedAt, err, c.want)
 		}
 	}

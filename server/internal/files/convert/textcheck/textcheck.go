@@ -100,7 +100,11 @@ func Compare(source []Passage, result string) []Difference {
 // matchWholeWords subtracts the source's words from unmatched. It returns the words without a match, by passage, and
 // how often the source has each word. Passages that the result contains in one piece are matched first, so that the
 // loss of a common word is attributed to the passage that lost it.
-func matchWholeWords(source []Passage, result *suffixarray.Index, unmatched map[string]int) (missing [][]token, sourceCount map[string]int) {
+func matchWholeWords(
+	source []Passage,
+	result *suffixarray.Index,
+	unmatched map[string]int,
+) (missing [][]token, sourceCount map[string]int) {
 	missing = make([][]token, len(source))
 	sourceCount = map[string]int{}
 	match := func(i int, tokens []token) {
@@ -155,7 +159,9 @@ func tokenize(text string) []token {
 		to := from + 1
 		switch {
 		case unicode.IsDigit(runes[from]):
-			for to < len(runes) && (unicode.IsDigit(runes[to]) || (runes[to] == '.' || runes[to] == ',') && to+1 < len(runes) && unicode.IsDigit(runes[to+1])) {
+			for to < len(runes) &&
+				(unicode.IsDigit(runes[to]) ||
+					(runes[to] == '.' || runes[to] == ',') && to+1 < len(runes) && unicode.IsDigit(runes[to+1])) {
 				to++
 			}
 		case isComparableLetter(runes[from]):

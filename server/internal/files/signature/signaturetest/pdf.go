@@ -102,7 +102,11 @@ func (p *PDF) AddEmptyField() {
 	p.emptyFieldNumber = p.nextObjectNumber()
 	p.fieldObjectNumbers = append(p.fieldObjectNumbers, p.emptyFieldNumber)
 	catalogObject, pageObject := p.catalogAndPage()
-	p.AppendUpdate(map[int]string{catalogObjectNumber: catalogObject, page: pageObject, p.emptyFieldNumber: p.fieldObject(p.emptyFieldNumber, "")})
+	p.AppendUpdate(map[int]string{
+		catalogObjectNumber: catalogObject,
+		page:                pageObject,
+		p.emptyFieldNumber:  p.fieldObject(p.emptyFieldNumber, ""),
+	})
 }
 
 // catalogAndPage returns the catalog and page objects with the current fields.
@@ -113,7 +117,8 @@ func (p *PDF) catalogAndPage() (catalogObject, pageObject string) {
 		fmt.Fprintf(&refs, " %d 0 R", f)
 	}
 	pageObject, _, _ = strings.Cut(strings.TrimSuffix(p.objects[page], ">>"), "/Annots")
-	return fmt.Sprintf("<</Type/Catalog/Pages 2 0 R/AcroForm<</SigFlags 3/Fields[%s]%s>>>>", refs.String(), p.FormEntries), fmt.Sprintf("%s/Annots[%s]>>", pageObject, refs.String())
+	return fmt.Sprintf("<</Type/Catalog/Pages 2 0 R/AcroForm<</SigFlags 3/Fields[%s]%s>>>>",
+		refs.String(), p.FormEntries), fmt.Sprintf("%s/Annots[%s]>>", pageObject, refs.String())
 }
 
 func (p *PDF) fieldObject(number int, more string) string {
@@ -143,7 +148,8 @@ func (p *PDF) SignWith(sign func(data []byte) []byte) {
 	widget := p.fieldObject(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1))
 	box := "[0 0 160 50]"
 	if a := p.Appearance; a.Rect != "" {
-		widget = fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(s%d)%s/Rect%s/P 3 0 R/V %d 0 R/AP<</N %d 0 R>>>>", field, cmp.Or(a.Entries, "/F 132"), a.Rect, next, next+1)
+		widget = fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(s%d)%s/Rect%s/P 3 0 R/V %d 0 R/AP<</N %d 0 R>>>>",
+			field, cmp.Or(a.Entries, "/F 132"), a.Rect, next, next+1)
 		seal, box = a.Content, a.Rect
 	}
 	const ranges = "/ByteRange[0 0000000000 0000000000 0000000000]"
@@ -151,8 +157,14 @@ func (p *PDF) SignWith(sign func(data []byte) []byte) {
 		catalogObjectNumber: catalogObject,
 		page:                pageObject,
 		field:               widget,
-		next:                "<</Type/Sig/Filter/Adobe.PPKLite/SubFilter/adbe.pkcs7.detached" + p.SignatureEntries + ranges + "/Contents<" + strings.Repeat("0", 2*maxSignatureBytes) + ">>>",
-		next + 1:            fmt.Sprintf("<</Type/XObject/Subtype/Form/BBox%s/Resources<</Font<</F 5 0 R>>/ExtGState<</T<</ca 0.4>>>>>>/Length %d>>\nstream\n%s\nendstream", box, len(seal), seal),
+		next: "<</Type/Sig/Filter/Adobe.PPKLite/SubFilter/adbe.pkcs7.detached" + p.SignatureEntries +
+			ranges + "/Contents<" + strings.Repeat("0", 2*maxSignatureBytes) + ">>>",
+		next + 1: fmt.Sprintf(
+			"<</Type/XObject/Subtype/Form/BBox%s/Resources<</Font<</F 5 0 R>>/ExtGState<</T<</ca 0.4>>>>>>/Length %d>>\nstream\n%s\nendstream",
+			box,
+			len(seal),
+			seal,
+		),
 	})
 	from := bytes.LastIndex(p.data, []byte("/Contents<0000")) + len("/Contents")
 	to := from + 2*maxSignatureBytes + 2

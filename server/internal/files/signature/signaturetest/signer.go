@@ -35,8 +35,14 @@ func (s *Signer) IssueCA(t testing.TB, name string) *Signer {
 }
 
 func caTemplate(name string) *x509.Certificate {
-	return &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true,
-		KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageCRLSign, NotBefore: startOfYear(2020), NotAfter: startOfYear(2040)}
+	return &x509.Certificate{
+		Subject:               pkix.Name{CommonName: name},
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageCRLSign,
+		NotBefore:             startOfYear(2020),
+		NotAfter:              startOfYear(2040),
+	}
 }
 
 // Revocation returns the entry that revokes s's certificate. reason is a code of RFC 5280, 5.3.1.
@@ -66,8 +72,12 @@ func (s *Signer) SignRevocationList(t testing.TB, list *x509.RevocationList) []b
 // the start of the first year to the start of the second.
 func (s *Signer) Issue(t testing.TB, name, unit string, from, to int) *Signer {
 	t.Helper()
-	return issueCertificate(t, s, &x509.Certificate{Subject: pkix.Name{CommonName: name, Organization: []string{unit}},
-		KeyUsage: x509.KeyUsageDigitalSignature, NotBefore: startOfYear(from), NotAfter: startOfYear(to)})
+	return issueCertificate(t, s, &x509.Certificate{
+		Subject:   pkix.Name{CommonName: name, Organization: []string{unit}},
+		KeyUsage:  x509.KeyUsageDigitalSignature,
+		NotBefore: startOfYear(from),
+		NotAfter:  startOfYear(to),
+	})
 }
 
 func startOfYear(year int) time.Time { return time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC) }
@@ -107,7 +117,9 @@ func (s *Signer) sign(t testing.TB, data []byte, at time.Time) []byte {
 		t.Fatal(err)
 	}
 	sum := sha256.Sum256(data)
-	said := pkcs7.SignerInfoConfig{ExtraSignedAttributes: []pkcs7.Attribute{{Type: asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 5}, Value: at.UTC()}}}
+	said := pkcs7.SignerInfoConfig{
+		ExtraSignedAttributes: []pkcs7.Attribute{{Type: asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 5}, Value: at.UTC()}},
+	}
 	if err := message.AddSigner(s.Certificate, s.key, sum[:], pkcs7.OIDDigestAlgorithmSHA256, said); err != nil {
 		t.Fatal(err)
 	}

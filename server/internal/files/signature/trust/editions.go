@@ -24,7 +24,13 @@ func editionKey(id string, issued time.Time) string {
 
 // keepEdition stores a list that is about to be replaced.
 func (s *Store) keepEdition(ctx context.Context, old entry, by string, at time.Time) error {
-	err := s.kv.Put(ctx, kvstore.File{Name: editionKey(old.ID, old.ValidFrom), Title: old.Name, By: by, At: at, Data: old.der})
+	err := s.kv.Put(ctx, kvstore.File{
+		Name:  editionKey(old.ID, old.ValidFrom),
+		Title: old.Name,
+		By:    by,
+		At:    at,
+		Data:  old.der,
+	})
 	if err != nil {
 		return err
 	}
@@ -59,7 +65,9 @@ func (s *Store) CurrentAndAt(ctx context.Context, times []time.Time) (*Set, erro
 		}
 		next := editionKey(e.ID, e.ValidFrom)
 		for _, f := range slices.Backward(editions) {
-			wasNewest := slices.ContainsFunc(times, func(t time.Time) bool { return f.Name <= editionKey(e.ID, t) && editionKey(e.ID, t) < next })
+			wasNewest := slices.ContainsFunc(times, func(t time.Time) bool {
+				return f.Name <= editionKey(e.ID, t) && editionKey(e.ID, t) < next
+			})
 			next = f.Name
 			if !wasNewest {
 				continue

@@ -100,8 +100,14 @@ func parseEntryOrBundle(der []byte) (out []entry) {
 
 func parseDER(der []byte) (entry, bool) {
 	if c, err := x509.ParseCertificate(der); err == nil {
-		return entry{der: der, certificate: c, TrustEntry: protocol.TrustEntry{ID: hexDigest(der), Kind: protocol.TrustCertificate,
-			Name: displayName(c.Subject), Issuer: displayName(c.Issuer), ValidFrom: c.NotBefore, ValidUntil: c.NotAfter}}, true
+		return entry{der: der, certificate: c, TrustEntry: protocol.TrustEntry{
+			ID:         hexDigest(der),
+			Kind:       protocol.TrustCertificate,
+			Name:       displayName(c.Subject),
+			Issuer:     displayName(c.Issuer),
+			ValidFrom:  c.NotBefore,
+			ValidUntil: c.NotAfter,
+		}}, true
 	}
 	if crl, err := x509.ParseRevocationList(der); err == nil {
 		return newListEntry(crl), true
@@ -124,7 +130,10 @@ const (
 func newListEntry(crl *x509.RevocationList) entry {
 	list := &revocationList{crl: crl, revocations: map[string]revocation{}}
 	for _, r := range crl.RevokedCertificateEntries {
-		list.revocations[r.SerialNumber.String()] = revocation{r.RevocationTime, r.ReasonCode == reasonKeyCompromise || r.ReasonCode == reasonCACompromise}
+		list.revocations[r.SerialNumber.String()] = revocation{
+			r.RevocationTime,
+			r.ReasonCode == reasonKeyCompromise || r.ReasonCode == reasonCACompromise,
+		}
 	}
 	crl.RevokedCertificateEntries = nil
 	crl.RevokedCertificates = nil //nolint:staticcheck // frees the deprecated copy too
@@ -135,8 +144,14 @@ func newListEntry(crl *x509.RevocationList) entry {
 			scope = e.Value
 		}
 	}
-	return entry{der: crl.Raw, list: list, TrustEntry: protocol.TrustEntry{ID: hexDigest(crl.RawIssuer, crl.AuthorityKeyId, scope), Kind: protocol.TrustRevocationList,
-		Name: displayName(crl.Issuer), ValidFrom: crl.ThisUpdate, ValidUntil: crl.NextUpdate, RevokedCount: len(list.revocations)}}
+	return entry{der: crl.Raw, list: list, TrustEntry: protocol.TrustEntry{
+		ID:           hexDigest(crl.RawIssuer, crl.AuthorityKeyId, scope),
+		Kind:         protocol.TrustRevocationList,
+		Name:         displayName(crl.Issuer),
+		ValidFrom:    crl.ThisUpdate,
+		ValidUntil:   crl.NextUpdate,
+		RevokedCount: len(list.revocations),
+	}}
 }
 
 func hexDigest(parts ...[]byte) string {

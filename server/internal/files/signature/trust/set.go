@@ -78,7 +78,12 @@ func (s *Set) pathsToRoots(chain [][]byte, at time.Time) [][]*x509.Certificate {
 	if at.Before(signer.NotBefore) || at.After(signer.NotAfter) {
 		at = signer.NotAfter // expiry does not change the signer's identity, and is reported separately
 	}
-	options := x509.VerifyOptions{Roots: s.roots, Intermediates: x509.NewCertPool(), CurrentTime: at, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageAny}}
+	options := x509.VerifyOptions{
+		Roots:         s.roots,
+		Intermediates: x509.NewCertPool(),
+		CurrentTime:   at,
+		KeyUsages:     []x509.ExtKeyUsage{x509.ExtKeyUsageAny},
+	}
 	for _, der := range chain[1:] {
 		if c, err := x509.ParseCertificate(der); err == nil {
 			options.Intermediates.AddCert(c)

@@ -133,7 +133,13 @@ func (s *Store) Add(ctx context.Context, data []byte, by string, at time.Time) e
 		}
 	}
 	for _, e := range added {
-		if err := s.kv.Put(ctx, kvstore.File{Name: kvstore.TrustKeyPrefix + e.ID, Title: e.Name, By: by, At: at, Data: e.der}); err != nil {
+		if err := s.kv.Put(ctx, kvstore.File{
+			Name:  kvstore.TrustKeyPrefix + e.ID,
+			Title: e.Name,
+			By:    by,
+			At:    at,
+			Data:  e.der,
+		}); err != nil {
 			return err
 		}
 	}
@@ -150,7 +156,8 @@ func (s *Set) checkAddition(added []entry) error {
 	for _, e := range all {
 		ids[e.Kind][e.ID] = true
 	}
-	if len(ids[protocol.TrustCertificate]) > protocol.MaxTrustedCertificates || len(ids[protocol.TrustRevocationList]) > protocol.MaxRevocationLists {
+	if len(ids[protocol.TrustCertificate]) > protocol.MaxTrustedCertificates ||
+		len(ids[protocol.TrustRevocationList]) > protocol.MaxRevocationLists {
 		return RejectedError(protocol.TrustRejectedLimit)
 	}
 	for _, e := range added {

@@ -57,19 +57,36 @@ func TestCheck(t *testing.T) {
 		files [][]byte
 		want  trust.Result
 	}{
-		"nothing is trusted":   {nil, trust.Result{}},
-		"root":                 {[][]byte{rootFile}, trust.Result{Trusted: true}},
-		"issuing CA":           {[][]byte{caFile}, trust.Result{Trusted: true}},
-		"CA of the same name":  {[][]byte{signaturetest.NewCA(t, "Root").Certificate.Raw}, trust.Result{}},
-		"someone else revoked": {[][]byte{caFile, ca.RevocationList(t, day(9), other.Revocation(day(-1), 0))}, trust.Result{Trusted: true, ListDate: day(9)}},
-		"revoked before":       {[][]byte{caFile, ca.RevocationList(t, day(9), an.Revocation(day(-1), 0))}, trust.Result{RevokedAt: day(-1), ListDate: day(9)}},
+		"nothing is trusted":  {nil, trust.Result{}},
+		"root":                {[][]byte{rootFile}, trust.Result{Trusted: true}},
+		"issuing CA":          {[][]byte{caFile}, trust.Result{Trusted: true}},
+		"CA of the same name": {[][]byte{signaturetest.NewCA(t, "Root").Certificate.Raw}, trust.Result{}},
+		"someone else revoked": {
+			[][]byte{caFile, ca.RevocationList(t, day(9), other.Revocation(day(-1), 0))},
+			trust.Result{Trusted: true, ListDate: day(9)},
+		},
+		"revoked before": {
+			[][]byte{caFile, ca.RevocationList(t, day(9), an.Revocation(day(-1), 0))},
+			trust.Result{RevokedAt: day(-1), ListDate: day(9)},
+		},
 		"revoked after": {[][]byte{caFile, ca.RevocationList(t, day(9), an.Revocation(day(1), affiliationChanged))},
 			trust.Result{Trusted: true, RevokedAt: day(1), ListDate: day(9)}},
-		"key stolen after": {[][]byte{caFile, ca.RevocationList(t, day(9), an.Revocation(day(1), keyCompromise))}, trust.Result{RevokedAt: day(1), ListDate: day(9)}},
-		"CA revoked":       {[][]byte{rootFile, caFile, root.RevocationList(t, day(9), ca.Revocation(day(-1), 0))}, trust.Result{RevokedAt: day(-1)}},
-		"same serial number in another CA's list": {[][]byte{rootFile, root.RevocationList(t, day(9), an.Revocation(day(-1), 0))}, trust.Result{Trusted: true}},
-		"suspension lifted by a newer list": {[][]byte{caFile, ca.RevocationList(t, day(8), an.Revocation(day(-1), 6)), ca.RevocationList(t, day(9))},
-			trust.Result{Trusted: true, ListDate: day(9)}},
+		"key stolen after": {
+			[][]byte{caFile, ca.RevocationList(t, day(9), an.Revocation(day(1), keyCompromise))},
+			trust.Result{RevokedAt: day(1), ListDate: day(9)},
+		},
+		"CA revoked": {
+			[][]byte{rootFile, caFile, root.RevocationList(t, day(9), ca.Revocation(day(-1), 0))},
+			trust.Result{RevokedAt: day(-1)},
+		},
+		"same serial number in another CA's list": {
+			[][]byte{rootFile, root.RevocationList(t, day(9), an.Revocation(day(-1), 0))},
+			trust.Result{Trusted: true},
+		},
+		"suspension lifted by a newer list": {
+			[][]byte{caFile, ca.RevocationList(t, day(8), an.Revocation(day(-1), 6)), ca.RevocationList(t, day(9))},
+			trust.Result{Trusted: true, ListDate: day(9)},
+		},
 	} {
 		if got := current(t, newStore(t, c.files...)).Check([][]byte{an.Certificate.Raw, caFile}, signedAt); got != c.want {
 			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
@@ -115,7 +132,10 @@ func TestAddRejects(t *testing.T) {
 	for i := range protocol.MaxTrustedCertificates {
 		many = append(many, toPEM(signaturetest.NewCA(t, fmt.Sprint(i)).Certificate.Raw)...)
 	}
-	delta := ca.SignRevocationList(t, &x509.RevocationList{ThisUpdate: day(10), ExtraExtensions: []pkix.Extension{{Id: []int{2, 5, 29, 27}, Value: []byte{2, 1, 1}}}})
+	delta := ca.SignRevocationList(t, &x509.RevocationList{
+		ThisUpdate:      day(10),
+		ExtraExtensions: []pkix.Extension{{Id: []int{2, 5, 29, 27}, Value: []byte{2, 1, 1}}},
+	})
 	s := newStore(t, ca.Certificate.Raw, ca.RevocationList(t, day(9)))
 	before := current(t, s).Entries()
 	for want, data := range map[trust.RejectedError][]byte{
@@ -164,8 +184,11 @@ func TestDirectoryAndStoredEntries(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, data := range map[string][]byte{
-		"a.cer": append(bytes.Clone(a.Certificate.Raw), "\r\n"...), "space.cer": line, "two.pem": append(toPEM(b.Certificate.Raw), toPEM(c.Certificate.Raw)...),
-		"README.txt": []byte("x"), "more/e.pem": toPEM(signaturetest.NewCA(t, "E").Certificate.Raw),
+		"a.cer":      append(bytes.Clone(a.Certificate.Raw), "\r\n"...),
+		"space.cer":  line,
+		"two.pem":    append(toPEM(b.Certificate.Raw), toPEM(c.Certificate.Raw)...),
+		"README.txt": []byte("x"),
+		"more/e.pem": toPEM(signaturetest.NewCA(t, "E").Certificate.Raw),
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), data, 0o600); err != nil {
 			t.Fatal(err)

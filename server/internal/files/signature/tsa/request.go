@@ -27,7 +27,11 @@ var errNoToken = errors.New("the server sent no valid timestamp; check the addre
 // IsURL reports whether address is an HTTP or HTTPS URL without credentials, of at most protocol.MaxTimestampURL bytes.
 func IsURL(address string) bool {
 	u, err := url.Parse(address)
-	return err == nil && len(address) <= protocol.MaxTimestampURL && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "" && u.User == nil
+	return err == nil &&
+		len(address) <= protocol.MaxTimestampURL &&
+		(u.Scheme == "http" || u.Scheme == "https") &&
+		u.Hostname() != "" &&
+		u.User == nil
 }
 
 var client = &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
@@ -36,7 +40,11 @@ var client = &http.Client{CheckRedirect: func(*http.Request, []*http.Request) er
 // SHA-256 of data is sent. The text of an error quotes nothing that the server sent.
 func Request(ctx context.Context, address string, data []byte) (token Token, der []byte, err error) {
 	nonce := new(big.Int).SetBytes([]byte(rand.Text()[:15]))
-	query, err := timestamp.CreateRequest(bytes.NewReader(data), &timestamp.RequestOptions{Hash: crypto.SHA256, Certificates: true, Nonce: nonce})
+	query, err := timestamp.CreateRequest(bytes.NewReader(data), &timestamp.RequestOptions{
+		Hash:         crypto.SHA256,
+		Certificates: true,
+		Nonce:        nonce,
+	})
 	if err != nil {
 		return token, nil, err
 	}

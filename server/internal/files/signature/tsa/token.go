@@ -46,8 +46,11 @@ func Verify(der []byte, data io.Reader) (Token, error) {
 	if !bytes.Equal(imprint.Sum(nil), parsed.HashedMessage) {
 		return Token{}, fmt.Errorf("%w: it is for other data", ErrInvalid)
 	}
-	token := Token{Time: parsed.Time.UTC(), Authority: cmp.Or(signer.Subject.CommonName, strings.Join(signer.Subject.Organization, ", ")),
-		Certificates: [][]byte{signer.Raw}}
+	token := Token{
+		Time:         parsed.Time.UTC(),
+		Authority:    cmp.Or(signer.Subject.CommonName, strings.Join(signer.Subject.Organization, ", ")),
+		Certificates: [][]byte{signer.Raw},
+	}
 	for _, c := range parsed.Certificates {
 		if c.IsCA && !c.Equal(signer) && !bytes.Equal(c.RawSubject, c.RawIssuer) { // only the room's own copy of a root counts
 			token.Certificates = append(token.Certificates, c.Raw)

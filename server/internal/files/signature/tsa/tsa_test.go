@@ -22,7 +22,10 @@ var (
 func TestVerify(t *testing.T) {
 	valid := authority.Timestamp(data, at)
 	got, err := Verify(append(bytes.Clone(valid), make([]byte, 20_000)...), bytes.NewReader(data)) // padded, as in a PDF
-	if err != nil || !got.Time.Equal(at) || got.Authority != "Máy chủ cấp dấu thử nghiệm" || !bytes.Equal(got.Certificates[0], authority.Certificate.Raw) {
+	if err != nil ||
+		!got.Time.Equal(at) ||
+		got.Authority != "Máy chủ cấp dấu thử nghiệm" ||
+		!bytes.Equal(got.Certificates[0], authority.Certificate.Raw) {
 		t.Errorf("got %+v, %v", got, err)
 	}
 	for name, token := range map[string][]byte{

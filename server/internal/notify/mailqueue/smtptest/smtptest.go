@@ -226,7 +226,12 @@ func (t *session) handleData() bool {
 	}
 	body, _ := io.ReadAll(m.Body)
 	t.mu.Lock()
-	t.messages = append(t.messages, Message{To: t.recipient, ID: m.Header.Get("Message-ID"), Header: m.Header, Body: body})
+	t.messages = append(t.messages, Message{
+		To:     t.recipient,
+		ID:     m.Header.Get("Message-ID"),
+		Header: m.Header,
+		Body:   body,
+	})
 	onMessage := t.OnMessage
 	t.mu.Unlock()
 	if onMessage != nil && !onMessage(t.recipient) {

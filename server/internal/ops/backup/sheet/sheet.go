@@ -98,7 +98,8 @@ func (s *Sheet) Text(style discovery.QRStyle) (string, error) {
 		return "", fmt.Errorf("draw the QR code: %w", err)
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "\n%s (%s): %s\nSố hiệu khóa (key ID): %s\n\n%s\n%s\n\n  %s\n\n%s\n", title.Vi, title.En, s.Room, s.KeyID, warning.Vi, warning.En, s.Key, code)
+	fmt.Fprintf(&b, "\n%s (%s): %s\nSố hiệu khóa (key ID): %s\n\n%s\n%s\n\n  %s\n\n%s\n",
+		title.Vi, title.En, s.Room, s.KeyID, warning.Vi, warning.En, s.Key, code)
 	for i, step := range s.steps() {
 		fmt.Fprintf(&b, "%d. %s\n   %s\n", i+1, step.Vi, step.En)
 		for _, command := range step.Commands {

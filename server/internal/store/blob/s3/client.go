@@ -50,7 +50,11 @@ func newClient(address string, env func(string) string) (*client, error) {
 	case endpoint.Scheme != "https" && endpoint.Scheme != "http" || endpoint.Host == "" || path.Clean("/"+endpoint.Path) != "/":
 		return nil, ErrInvalidAddress
 	}
-	creds := credentials.Value{AccessKeyID: env("AWS_ACCESS_KEY_ID"), SecretAccessKey: env("AWS_SECRET_ACCESS_KEY"), SessionToken: env("AWS_SESSION_TOKEN")}
+	creds := credentials.Value{
+		AccessKeyID:     env("AWS_ACCESS_KEY_ID"),
+		SecretAccessKey: env("AWS_SECRET_ACCESS_KEY"),
+		SessionToken:    env("AWS_SESSION_TOKEN"),
+	}
 	if creds.AccessKeyID == "" || creds.SecretAccessKey == "" {
 		return nil, ErrNoCredentials
 	}
@@ -61,7 +65,11 @@ func newClient(address string, env func(string) string) (*client, error) {
 	}
 	transport.ResponseHeaderTimeout = responseTimeout
 	core, err := minio.NewCore(endpoint.Host, &minio.Options{
-		Creds: credentials.NewStaticV4(creds.AccessKeyID, creds.SecretAccessKey, creds.SessionToken), Secure: secure, Region: q.Get("region"), Transport: transport, MaxRetries: maxAttempts,
+		Creds:      credentials.NewStaticV4(creds.AccessKeyID, creds.SecretAccessKey, creds.SessionToken),
+		Secure:     secure,
+		Region:     q.Get("region"),
+		Transport:  transport,
+		MaxRetries: maxAttempts,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrInvalidAddress, err)
@@ -103,7 +111,16 @@ func (c *client) claimBucket(ctx context.Context, room string) error {
 	body, _, _, err := c.GetObject(ctx, c.bucket, name, minio.GetObjectOptions{})
 	if err = mapError(err); errors.Is(err, fs.ErrNotExist) {
 		sum := sha256.Sum256([]byte(room))
-		_, err = c.PutObject(ctx, c.bucket, name, strings.NewReader(room), int64(len(room)), "", hex.EncodeToString(sum[:]), minio.PutObjectOptions{DisableContentSha256: true})
+		_, err = c.PutObject(
+			ctx,
+			c.bucket,
+			name,
+			strings.NewReader(room),
+			int64(len(room)),
+			"",
+			hex.EncodeToString(sum[:]),
+			minio.PutObjectOptions{DisableContentSha256: true},
+		)
 		return mapError(err)
 	}
 	if err != nil {

@@ -155,9 +155,14 @@ func TestOpenErrors(t *testing.T) {
 		address, key, room string
 		want               error
 	}{
-		{"", "key", "ours", ErrInvalidAddress}, {"http://room", "key", "ours", ErrInvalidAddress}, {"s3://", "key", "ours", ErrInvalidAddress},
-		{"s3://room?endpoint=ftp://x", "key", "ours", ErrInvalidAddress}, {"s3://room?endpoint=http://x/path", "key", "ours", ErrInvalidAddress},
-		{address, "", "ours", ErrNoCredentials}, {address, "other", "ours", ErrRefused}, {strings.Replace(address, "room", "hall", 1), "key", "ours", ErrRefused},
+		{"", "key", "ours", ErrInvalidAddress},
+		{"http://room", "key", "ours", ErrInvalidAddress},
+		{"s3://", "key", "ours", ErrInvalidAddress},
+		{"s3://room?endpoint=ftp://x", "key", "ours", ErrInvalidAddress},
+		{"s3://room?endpoint=http://x/path", "key", "ours", ErrInvalidAddress},
+		{address, "", "ours", ErrNoCredentials},
+		{address, "other", "ours", ErrRefused},
+		{strings.Replace(address, "room", "hall", 1), "key", "ours", ErrRefused},
 		{address, "key", "theirs", ErrOtherRoom},
 	} {
 		t.Setenv("AWS_ACCESS_KEY_ID", c.key)

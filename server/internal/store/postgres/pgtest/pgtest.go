@@ -198,7 +198,10 @@ func (s *Server) Run() error {
 	}
 	s.processGroupID = cmd.Process.Pid
 	s.exited = exited
-	go func() { _ = cmd.Wait(); close(exited) }() // the output is more informative
+	go func() {
+		_ = cmd.Wait()
+		close(exited)
+	}() // the output is more informative
 	for {
 		err := s.exec("postgres", "SELECT")
 		if err == nil {

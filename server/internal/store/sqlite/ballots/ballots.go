@@ -164,8 +164,13 @@ func wrapDiskFull(err error) error {
 // Create implements ballotbox.Store.
 func (s *Store) Create(ctx context.Context, b ballotbox.Box) (out ballotbox.Box, err error) {
 	err = s.update(ctx, func(c *txn) error {
-		c.exec(`INSERT INTO ballot_box (vote, private_key, public_key, poll, ballot_size, ballots_per_slot, slot_count, sealed) VALUES (?, ?, ?, x'', 0, 0, 0, 0)
-			ON CONFLICT (vote) DO NOTHING`, b.Vote, b.PrivateKey, b.PublicKey)
+		c.exec(
+			`INSERT INTO ballot_box (vote, private_key, public_key, poll, ballot_size, ballots_per_slot, slot_count, sealed) VALUES (?, ?, ?, x'', 0, 0, 0, 0)
+			ON CONFLICT (vote) DO NOTHING`,
+			b.Vote,
+			b.PrivateKey,
+			b.PublicKey,
+		)
 		if c.err != nil {
 			return c.err
 		}
@@ -195,7 +200,11 @@ type querier interface {
 
 func findBox(ctx context.Context, q querier, vote string) (b ballotBox, err error) {
 	b.Vote = vote
-	err = q.QueryRowContext(ctx, `SELECT private_key, public_key, poll, ballot_size, ballots_per_slot, slot_count, sealed FROM ballot_box WHERE vote = ?`, vote).
+	err = q.QueryRowContext(
+		ctx,
+		`SELECT private_key, public_key, poll, ballot_size, ballots_per_slot, slot_count, sealed FROM ballot_box WHERE vote = ?`,
+		vote,
+	).
 		Scan(&b.PrivateKey, &b.PublicKey, &b.PollJSON, &b.BallotBlockLayout, &b.ballotsPerSlot, &b.slotCount, &b.Sealed)
 	if errors.Is(err, sql.ErrNoRows) {
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
@@ -211,7 +220,14 @@ func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, v
 			return err
 		}
 		l := newSlotLayout(marks, voters)
-		c.exec(`UPDATE ballot_box SET poll = ?, ballot_size = ?, ballots_per_slot = ?, slot_count = ? WHERE vote = ?`, poll, int(l.BallotBlockLayout), l.ballotsPerSlot, l.slotCount, vote)
+		c.exec(
+			`UPDATE ballot_box SET poll = ?, ballot_size = ?, ballots_per_slot = ?, slot_count = ? WHERE vote = ?`,
+			poll,
+			int(l.BallotBlockLayout),
+			l.ballotsPerSlot,
+			l.slotCount,
+			vote,
+		)
 		empty := make([]byte, int(l.BallotBlockLayout)*l.ballotsPerSlot)
 		for n := range l.slotCount {
 			c.exec(`INSERT INTO slot (vote, number, ballots) VALUES (?, ?, ?)`, vote, n, empty)
@@ -380,7 +396,8 @@ func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
 	s, ok := w.slots[key]
 	if !ok {
 		s = &ballotSlot{}
-		err := w.txn.tx.QueryRowContext(w.txn.ctx, `SELECT ballots FROM slot WHERE vote = ? AND number = ?`, key.vote, key.number).Scan(&s.data)
+		err := w.txn.tx.QueryRowContext(w.txn.ctx, `SELECT ballots FROM slot WHERE vote = ? AND number = ?`, key.vote, key.number).
+			Scan(&s.data)
 		if err != nil {
 			return nil, fmt.Errorf("slot %d of %s: %w", key.number, key.vote, err)
 		}

@@ -148,7 +148,10 @@ func TestDeletedDataIsErased(t *testing.T) {
 }
 
 func TestOpenRejectsForeignFiles(t *testing.T) {
-	for name, data := range map[string][]byte{"text": []byte("this is no database, and long enough to be looked at"), "zeros": make([]byte, 4096)} {
+	for name, data := range map[string][]byte{
+		"text":  []byte("this is no database, and long enough to be looked at"),
+		"zeros": make([]byte, 4096),
+	} {
 		dir := t.TempDir()
 		if err := os.WriteFile(filepath.Join(dir, ballots.FileName), data, 0o600); err != nil {
 			t.Fatal(err)

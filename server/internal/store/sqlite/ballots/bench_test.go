@@ -52,7 +52,11 @@ func BenchmarkAdd(b *testing.B) {
 	for _, n := range []int{1, 64, 512} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			s := openAt(b, b.TempDir())
-			journal := newUnindexedTableInserter(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
+			journal := newUnindexedTableInserter(
+				b,
+				n,
+				"_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)",
+			)
 			wal := newUnindexedTableInserter(b, n, "_journal_mode=WAL&_synchronous=FULL")
 			var storeTime, journalTime, walTime time.Duration
 			total := 0

@@ -84,7 +84,12 @@ type FaultyNotes struct {
 }
 
 // Append implements privatenotes.Store.
-func (n *FaultyNotes) Append(ctx context.Context, id privatenotes.NotebookID, e privatenotes.StoredEvent, results ...privatenotes.CommandResult) error {
+func (n *FaultyNotes) Append(
+	ctx context.Context,
+	id privatenotes.NotebookID,
+	e privatenotes.StoredEvent,
+	results ...privatenotes.CommandResult,
+) error {
 	if err := n.next(); err != nil {
 		return err
 	}

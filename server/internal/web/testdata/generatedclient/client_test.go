@@ -44,7 +44,9 @@ func TestRead(t *testing.T) {
 	if r := must(c.ListTasksWithResponse(ctx, nil)); len(r.JSON200.Tasks) != 1 || r.JSON200.Tasks[0].Due.String() != "2040-01-31" {
 		t.Errorf("tasks: %s", r.Body)
 	}
-	if r := must(c.ListPeopleWithResponse(ctx, &ListPeopleParams{Limit: new(int64(2))})); len(r.JSON200.People) != 2 || r.JSON200.NextCursor == nil {
+	if r := must(
+		c.ListPeopleWithResponse(ctx, &ListPeopleParams{Limit: new(int64(2))}),
+	); len(r.JSON200.People) != 2 || r.JSON200.NextCursor == nil {
 		t.Errorf("people: %s", r.Body)
 	}
 	if r := must(c.ListUnitsWithResponse(ctx)); r.JSON200 == nil {
@@ -61,19 +63,28 @@ func TestRead(t *testing.T) {
 func TestPrepareAMeeting(t *testing.T) {
 	c, ctx, file := connect(os.Getenv("API_KEY")), t.Context(), []byte(os.Getenv("PDF"))
 	params := &CreateMeetingParams{IdempotencyKey: "lịch/11"}
-	draft := NewMeeting{Title: "Phiên họp tháng 11", StartsAt: new(time.Date(2040, 11, 23, 1, 0, 0, 0, time.UTC)),
+	draft := NewMeeting{
+		Title:        "Phiên họp tháng 11",
+		StartsAt:     new(time.Date(2040, 11, 23, 1, 0, 0, 0, time.UTC)),
 		Participants: &[]NewParticipant{{Person: "chair", Role: new(NewParticipantRole("chair")), Member: new(true)}},
-		Agenda:       &[]NewAgendaItem{{Id: "budget", Title: "Dự toán"}, {Id: "annex", Parent: new("budget"), Title: "Phân bổ"}}}
+		Agenda:       &[]NewAgendaItem{{Id: "budget", Title: "Dự toán"}, {Id: "annex", Parent: new("budget"), Title: "Phân bổ"}},
+	}
 	created := must(c.CreateMeetingWithResponse(ctx, params, draft))
 	m := created.JSON201
-	if m == nil || m.Status != "draft" || len(m.Participants) != 2 || *m.Agenda[1].Parent != "budget" || !m.StartsAt.Equal(*draft.StartsAt) {
+	if m == nil ||
+		m.Status != "draft" ||
+		len(m.Participants) != 2 ||
+		*m.Agenda[1].Parent != "budget" ||
+		!m.StartsAt.Equal(*draft.StartsAt) {
 		t.Fatalf("created: %s", created.Body)
 	}
 	if again := must(c.CreateMeetingWithResponse(ctx, params, draft)); again.JSON200 == nil || again.JSON200.Id != m.Id {
 		t.Errorf("repeated: %s", again.Body)
 	}
 	upload := &UploadDocumentParams{Name: "tờ trình.pdf", Title: new("Tờ trình số 12")}
-	if r := must(c.UploadDocumentWithBodyWithResponse(ctx, m.Id, "budget", "vb-12", upload, "application/pdf", bytes.NewReader(file))); r.JSON201 == nil {
+	if r := must(
+		c.UploadDocumentWithBodyWithResponse(ctx, m.Id, "budget", "vb-12", upload, "application/pdf", bytes.NewReader(file)),
+	); r.JSON201 == nil {
 		t.Fatalf("uploaded: %s", r.Body)
 	}
 	d := must(c.ListDocumentsWithResponse(ctx, m.Id)).JSON200.Documents[0]

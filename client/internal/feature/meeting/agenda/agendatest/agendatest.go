@@ -27,9 +27,22 @@ type Meeting struct {
 // New creates a draft with secretary "van", chair "tuong" and member "ngan".
 func New(t testing.TB) *Meeting {
 	m := &Meeting{t: t, Now: CommandTime}
-	m.MustExecute("van", meeting.Create{Description: meeting.Description{Title: "Phiên họp", Starts: CommandTime}, Creator: meeting.Participant{Person: "van", Name: "Vân"}})
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Order: 1, Roles: []meeting.Role{meeting.Chair}}})
-	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Order: 2, Member: true}})
+	m.MustExecute("van", meeting.Create{
+		Description: meeting.Description{Title: "Phiên họp", Starts: CommandTime},
+		Creator:     meeting.Participant{Person: "van", Name: "Vân"},
+	})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{
+		Person: "tuong",
+		Name:   "Tường",
+		Order:  1,
+		Roles:  []meeting.Role{meeting.Chair},
+	}})
+	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{
+		Person: "ngan",
+		Name:   "Ngân",
+		Order:  2,
+		Member: true,
+	}})
 	return m
 }
 
@@ -53,9 +66,22 @@ func (m *Meeting) Execute(person meeting.PersonID, c meeting.Command) error {
 // AddItem adds an item, with a document of the given length if pages > 0.
 func (m *Meeting) AddItem(id meeting.ItemID, pages int) {
 	m.t.Helper()
-	m.MustExecute("van", meeting.AddItem{ID: id, Type: meeting.ItemReport, Minutes: 10, Details: meeting.ItemDetails{Title: "Mục " + string(id)}})
+	m.MustExecute("van", meeting.AddItem{
+		ID:      id,
+		Type:    meeting.ItemReport,
+		Minutes: 10,
+		Details: meeting.ItemDetails{Title: "Mục " + string(id)},
+	})
 	if pages > 0 {
-		m.MustExecute("van", meeting.AttachDocument{Item: id, Document: "doc", Title: "Báo cáo", Hash: fakeDocumentHash(string(id)), Name: "a.pdf", Pages: pages, Bytes: 1})
+		m.MustExecute("van", meeting.AttachDocument{
+			Item:     id,
+			Document: "doc",
+			Title:    "Báo cáo",
+			Hash:     fakeDocumentHash(string(id)),
+			Name:     "a.pdf",
+			Pages:    pages,
+			Bytes:    1,
+		})
 	}
 }
 
@@ -71,8 +97,12 @@ func (m *Meeting) View(person meeting.PersonID) session.View {
 	for id, p := range m.State.People {
 		people[id] = roster.Person{ID: id, Name: p.Name, Admin: id == "van"}
 	}
-	return session.View{ConnState: session.ConnLive, Me: people[person], Roster: roster.State{Name: "Phòng 1", People: people},
-		Meetings: map[string]meeting.State{"m": m.State}}
+	return session.View{
+		ConnState: session.ConnLive,
+		Me:        people[person],
+		Roster:    roster.State{Name: "Phòng 1", People: people},
+		Meetings:  map[string]meeting.State{"m": m.State},
+	}
 }
 
 // OfflineView executes a command, and returns the view of its sender, whose device has not been able to send it.

@@ -31,7 +31,12 @@ func NewSitting(t testing.TB, size Size) *Meeting {
 	var present []meeting.PersonID
 	for n := range size.People {
 		name := []string{"Nguyễn Thị ", "Trần Văn ", "Lê Hữu "}[n%3] + []string{"Ánh", "Đức", "Hưởng", "Bảo", "Yến"}[n%5]
-		m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: Member(n), Name: name, Position: "Giám đốc", Member: true}})
+		m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{
+			Person:   Member(n),
+			Name:     name,
+			Position: "Giám đốc",
+			Member:   true,
+		}})
 		if n%4 != 0 {
 			present = append(present, Member(n))
 		}
@@ -62,10 +67,21 @@ func (m *Meeting) OfficeView(person meeting.PersonID) session.View {
 		v.Roster.People["x"+id] = roster.Person{ID: "x" + id, Name: p.Name}
 	}
 	v.MeetingListLoaded = true
-	v.MeetingList = []protocol.MeetingSummary{{ID: "m", Title: m.State.Title, Phase: string(m.State.Phase), Starts: CommandTime, Since: CommandTime}}
+	v.MeetingList = []protocol.MeetingSummary{{
+		ID:     "m",
+		Title:  m.State.Title,
+		Phase:  string(m.State.Phase),
+		Starts: CommandTime,
+		Since:  CommandTime,
+	}}
 	for n := range m.earlierMeetings {
-		past := protocol.MeetingSummary{ID: fmt.Sprint("m", n), Title: "Phiên họp", Phase: string(meeting.Closed),
-			Starts: CommandTime.Add(-time.Duration(n+1) * 34 * time.Hour), Roles: []string{string(meeting.Secretary)}}
+		past := protocol.MeetingSummary{
+			ID:     fmt.Sprint("m", n),
+			Title:  "Phiên họp",
+			Phase:  string(meeting.Closed),
+			Starts: CommandTime.Add(-time.Duration(n+1) * 34 * time.Hour),
+			Roles:  []string{string(meeting.Secretary)},
+		}
 		v.MeetingList = append(v.MeetingList, past)
 		if n%4 == 0 {
 			past.ID = fmt.Sprint("c", n)

@@ -63,7 +63,12 @@ func (h *Host) Execute(who meeting.PersonID, cmd meeting.Command) error {
 	case meeting.SetParticipant:
 		cmd = meeting.SetParticipant{Participant: named(c.Participant, c.Participant.Person)}
 	}
-	events, err := meeting.Decide(h.State, meeting.Actor{Person: who, IsRoomSecretary: people[who].IsSecretary(), IsServer: who == ""}, cmd, h.Clock)
+	events, err := meeting.Decide(
+		h.State,
+		meeting.Actor{Person: who, IsRoomSecretary: people[who].IsSecretary(), IsServer: who == ""},
+		cmd,
+		h.Clock,
+	)
 	for _, e := range events {
 		h.State = meeting.Apply(h.State, e)
 	}
@@ -86,8 +91,14 @@ func (h *Host) SessionView() session.View {
 	if h.User != Secretary {
 		s.Secretariat = nil
 	}
-	v := session.View{ConnState: session.ConnLive, Me: people[h.User], Roster: roster.State{People: people, Org: h.Org},
-		Meetings: map[string]meeting.State{h.ID: s}, NonMeetings: h.List, Outbox: h.outbox}
+	v := session.View{
+		ConnState:   session.ConnLive,
+		Me:          people[h.User],
+		Roster:      roster.State{People: people, Org: h.Org},
+		Meetings:    map[string]meeting.State{h.ID: s},
+		NonMeetings: h.List,
+		Outbox:      h.outbox,
+	}
 	if h.Offline {
 		v.ConnState = session.ConnOffline
 	}
@@ -119,12 +130,29 @@ func Submitted(user meeting.PersonID) Host {
 	h := Host{ID: "budget", User: user, Clock: time.Date(2026, 11, 23, 2, 0, 0, 0, time.UTC)}
 	const title = "Dự thảo Kế hoạch phòng, chống thiên tai năm 2027"
 	h.MustExecute(Secretary, meeting.Create{Description: meeting.Description{Title: title, Purpose: meeting.ForOpinions}},
-		meeting.PlanConsultation{Title: title, Note: "Việc cần quyết định gấp, không kịp tổ chức họp.", Workdays: 3,
-			Questions: []string{"Thông qua dự thảo Kế hoạch", "Bố trí 350 triệu đồng từ nguồn dự phòng ngân sách xã"}},
-		meeting.SetParticipant{Participant: meeting.Participant{Person: Leader, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.PlanConsultation{
+			Title:     title,
+			Note:      "Việc cần quyết định gấp, không kịp tổ chức họp.",
+			Workdays:  3,
+			Questions: []string{"Thông qua dự thảo Kế hoạch", "Bố trí 350 triệu đồng từ nguồn dự phòng ngân sách xã"},
+		},
+		meeting.SetParticipant{Participant: meeting.Participant{
+			Person:   Leader,
+			Member:   true,
+			Chairman: true,
+			Roles:    []meeting.Role{meeting.Chair},
+		}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: Member, Member: true}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: Other, Member: true}},
-		meeting.AttachDocument{Item: meeting.ConsultationItem, Document: "plan", Title: "Tờ trình và dự thảo Kế hoạch", Hash: strings.Repeat("a", 64), Name: "a.pdf", Pages: 12, Bytes: 1},
+		meeting.AttachDocument{
+			Item:     meeting.ConsultationItem,
+			Document: "plan",
+			Title:    "Tờ trình và dự thảo Kế hoạch",
+			Hash:     strings.Repeat("a", 64),
+			Name:     "a.pdf",
+			Pages:    12,
+			Bytes:    1,
+		},
 		meeting.SubmitConsultation{})
 	return h
 }

@@ -36,16 +36,52 @@ func Sample() Fake {
 	law.LastReadVersion = 1
 	law.Progress = session.DownloadProgress{CachedPages: 54, TotalPages: 54}
 	return Fake{
-		Shared: library.Shelf{Status: live, ID: meeting.SharedShelfID, Loaded: true, CanEdit: true, CanUpload: true, UsedBytes: 48_200_000, QuotaBytes: meeting.MaxSharedShelfBytes,
+		Shared: library.Shelf{
+			Status:     live,
+			ID:         meeting.SharedShelfID,
+			Loaded:     true,
+			CanEdit:    true,
+			CanUpload:  true,
+			UsedBytes:  48_200_000,
+			QuotaBytes: meeting.MaxSharedShelfBytes,
 			Folders: []library.Folder{
-				{ID: "staff", Title: "Công tác cán bộ", Audience: library.Audience{Restricted: true, People: []meeting.PersonID{"van", "an"}},
-					Documents: []agenda.DocumentRow{document("staff", "plan", "Quy hoạch cán bộ 2026–2031", 6)}},
-				{ID: "laws", Title: "Văn bản pháp luật", KeptOffline: true, Documents: []agenda.DocumentRow{law, document("laws", "rules", "Quy chế làm việc của Ủy ban nhân dân xã", 18)}},
-				{ID: "decrees", Parent: "laws", Title: "Nghị định", KeptOffline: true}}},
-		Private: library.Shelf{Status: live, ID: meeting.PrivateShelfID("van"), IsPrivate: true, Loaded: true, CanEdit: true, CanUpload: true, UsedBytes: 498_000_000, QuotaBytes: meeting.MaxPrivateShelfBytes,
-			Folders: []library.Folder{{ID: "drafts", Title: "Bài phát biểu", Documents: []agenda.DocumentRow{document("drafts", "speech", "Phát biểu tổng kết năm", 4)}}}},
-		People: []device.PersonRow{{ID: "an", Name: "Nguyễn Văn An", Position: "Chủ tịch"}, {ID: "binh", Name: "Trần Thị Bình", Position: "Phó Chủ tịch"},
-			{ID: "dung", Name: "Phạm Văn Dũng", Position: "Trưởng Công an xã"}, {ID: "van", Name: "Lê Thị Vân", Unit: "Văn phòng"}},
+				{
+					ID:        "staff",
+					Title:     "Công tác cán bộ",
+					Audience:  library.Audience{Restricted: true, People: []meeting.PersonID{"van", "an"}},
+					Documents: []agenda.DocumentRow{document("staff", "plan", "Quy hoạch cán bộ 2026–2031", 6)},
+				},
+				{
+					ID:          "laws",
+					Title:       "Văn bản pháp luật",
+					KeptOffline: true,
+					Documents:   []agenda.DocumentRow{law, document("laws", "rules", "Quy chế làm việc của Ủy ban nhân dân xã", 18)},
+				},
+				{ID: "decrees", Parent: "laws", Title: "Nghị định", KeptOffline: true}},
+		},
+		Private: library.Shelf{
+			Status:     live,
+			ID:         meeting.PrivateShelfID("van"),
+			IsPrivate:  true,
+			Loaded:     true,
+			CanEdit:    true,
+			CanUpload:  true,
+			UsedBytes:  498_000_000,
+			QuotaBytes: meeting.MaxPrivateShelfBytes,
+			Folders: []library.Folder{
+				{
+					ID:        "drafts",
+					Title:     "Bài phát biểu",
+					Documents: []agenda.DocumentRow{document("drafts", "speech", "Phát biểu tổng kết năm", 4)},
+				},
+			},
+		},
+		People: []device.PersonRow{
+			{ID: "an", Name: "Nguyễn Văn An", Position: "Chủ tịch"},
+			{ID: "binh", Name: "Trần Thị Bình", Position: "Phó Chủ tịch"},
+			{ID: "dung", Name: "Phạm Văn Dũng", Position: "Trưởng Công an xã"},
+			{ID: "van", Name: "Lê Thị Vân", Unit: "Văn phòng"},
+		},
 		Groups: []library.PeopleGroup{{Name: "Lãnh đạo", People: []meeting.PersonID{"an", "binh"}}},
 	}
 }
